@@ -238,6 +238,14 @@ final class Addresses {
         };
     }
 
+    /** For a durable subscription, which a core client creates before its consumer. */
+    void checkOptions(ConsumerRequest request, VpnSpi vpn) {
+        if (request.destination().replay().isPresent() || request.destination().live().isPresent()) {
+            requireSubscribe(request);
+            flows(vpn).checkOptions(request);
+        }
+    }
+
     private void requireSubscribe(ConsumerRequest request) {
         String filter = request.destination().name();
         Optional<EndpointView> existing = request.durable()

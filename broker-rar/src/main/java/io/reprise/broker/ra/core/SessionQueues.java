@@ -195,6 +195,7 @@ final class SessionQueues {
         String selector = CoreSelectors.selector(filter);
         ConsumerRequest request = request(kind, topic, endpoint, selector);
         if (request.durable()) {
+            addresses.checkOptions(request, connection.vpn());
             addresses
                     .bind(
                             request(kind, plain(topic.name()), endpoint, selector)

@@ -12,6 +12,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.InstantSource;
 import java.util.Optional;
+import io.reprise.broker.model.spi.BrokerSpi;
 
 /**
  * Requests an activation's configured replay each time it binds. The engine ignores a replay id that it has accepted
@@ -31,6 +32,27 @@ record ActivationReplay(String activationName, InstantSource clock) {
             logResult(options, options.startReplay(flow, lead.addTo(clock)));
         } catch (BrokerException e) {
             throw isRefusal(e.code()) && flow.end().isEmpty() ? new ReplayRefusedException(e) : e;
+        }
+    }
+
+    /** Throws like {@link #request}, for an endpoint that is yet to be created. */
+    void requirePossible(
+            ReplayOptions options, BrokerSpi broker, ResolvedDestination destination, boolean isExclusive) {
+        try {
+            if (!isExclusive) {
+                throw BrokerException.refused(
+                        ErrorCode.REPLAY_NOT_EXCLUSIVE,
+                        options.toString(),
+                        "accessType=non-exclusive or shareSubscriptions=true",
+                        "accessType=exclusive");
+            }
+            options.requireAvailable(
+                    broker,
+                    destination.vpnName(),
+                    destination.endpointName(),
+                    ClockLead.of(broker).addTo(clock));
+        } catch (BrokerException e) {
+            throw isRefusal(e.code()) ? new ReplayRefusedException(e) : e;
         }
     }
 

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import io.reprise.broker.model.endpoint.AccessType;
 
 /** One attempt to bind: creates or updates the endpoint and its subscriptions, then binds a flow. */
 final class EndpointSetup {
@@ -83,6 +84,24 @@ final class EndpointSetup {
                     .note(flow, name, destination.topic(), wanted.selector(), wanted.text());
         }
         return flow;
+    }
+
+    /** Whether a first {@link #bind} would create the endpoint, or replace it by one for another topic. */
+    boolean wouldCreate() {
+        Optional<EndpointView> existing = find(destination.endpointName());
+        if (destination.kind() == EndpointKind.QUEUE) {
+            return existing.isEmpty() && destination.createdIfMissing();
+        }
+        return existing.filter(view -> view.subscriptions().isEmpty()
+                        || view.subscriptions().equals(destination.subscriptions())
+                        || destination.guessed()
+                        || hasShortenedTopic(view))
+                .isEmpty();
+    }
+
+    boolean allowsExclusive() {
+        boolean shared = destination.kind() != EndpointKind.QUEUE && settings.subscription().shared();
+        return !shared && !settings.endpoint().accessType().equals(Optional.of(AccessType.NON_EXCLUSIVE));
     }
 
     /** Returns the name that {@link #bind} resolved, which may differ from the destination's. */

@@ -29,6 +29,7 @@ import io.reprise.broker.ra.live.LiveSubscriptionSpec;
 import io.reprise.broker.ra.live.ResumePosition;
 import java.time.InstantSource;
 import java.util.List;
+import io.reprise.broker.model.management.EndpointAdministration;
 
 /**
  * Binds a client's consumers to endpoints, or opens live (queueless) subscriptions. The clock resolves relative replay
@@ -39,8 +40,7 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
 
     /** Binds a consumer and starts any replay that it requests. Blocks. After a failure nothing is bound. */
     public ConsumerFlow open(ConsumerRequest request) {
-        request.destination().replay().ifPresent(options -> requireReplayable(request, options));
-        request.destination().live().ifPresent(options -> requirePlainTopic(request, options));
+        checkOptions(request);
         ConsumerFlow flow = openFlow(request);
         try {
             request.destination()
@@ -51,6 +51,34 @@ public record ConsumerFlows(BrokerSpi broker, Caller caller, VpnSpi vpn, Instant
         } catch (RuntimeException e) {
             flow.close();
             throw e;
+        }
+    }
+
+    /** Refuses a request's options before its subscription is created or replaced. Blocks. */
+    public void checkOptions(ConsumerRequest request) {
+        request.destination().replay().ifPresent(options -> requireReplayable(request, options));
+        request.destination().live().ifPresent(options -> requirePlainTopic(request, options));
+        request.destination()
+                .replay()
+                .filter(options -> request.durable())
+                .ifPresent(options -> checkReplayOfNewSubscription(request, options));
+    }
+
+    /** An existing subscription may have accepted the replay's id already, and then needs nothing of the log. */
+    private void checkReplayOfNewSubscription(ConsumerRequest request, ReplayOptions options) {
+        TopicFilter topic = TopicFilter.of(request.destination().name());
+        EndpointAdministration endpoints = broker.routing().endpoints(caller);
+        if (endpoints
+                .endpoint(EndpointKind.TOPIC_ENDPOINT, request.subscription())
+                .filter(view ->
+                        view.subscriptions().isEmpty() || view.subscriptions().contains(topic))
+                .isEmpty()) {
+            endpoints.requireSubscribe(topic);
+            options.requireAvailable(
+                    broker,
+                    caller.vpnName(),
+                    request.subscription(),
+                    ClockLead.of(broker).addTo(clock));
         }
     }
 

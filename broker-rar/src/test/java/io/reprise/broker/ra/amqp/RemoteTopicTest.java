@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import io.reprise.broker.engine.fixture.ReplayLogs;
 
 /** Subscriptions through stock Qpid JMS. */
 @Tag("no-linked-rerun")
@@ -30,6 +31,24 @@ class RemoteTopicTest extends AmqpFixture {
 
     private int subscriptions() {
         return broker.administration().endpointCount(EndpointKind.TOPIC_ENDPOINT);
+    }
+
+    @Test
+    void refusedOptionsLeaveNoSubscription() {
+        ReplayLogs.enable(broker.administration());
+        JMSContext context = context();
+        context.setClientID("late");
+
+        assertThatThrownBy(() -> context.createDurableConsumer(context.createTopic("news?replayFrom=-PT24H&replayId=x"), "s"))
+                .hasMessageContaining("was created, to now");
+        assertThatThrownBy(() -> context.createSharedDurableConsumer(context.createTopic("news?replayFrom=beginning&replayId=x"), "s"))
+                .hasMessageContaining("a shared subscription");
+        assertThatThrownBy(() -> context.createDurableConsumer(context.createTopic("news?history=1"), "s"))
+                .hasMessageContaining("for this consumer alone");
+
+        assertThat(broker.administration().endpoint(EndpointKind.TOPIC_ENDPOINT, "late.s")).isEmpty();
+        context.createDurableConsumer(context.createTopic("news?replayFrom=beginning&replayId=x"), "s");
+        assertThat(broker.administration().endpoint(EndpointKind.TOPIC_ENDPOINT, "late.s")).isPresent();
     }
 
     @Test

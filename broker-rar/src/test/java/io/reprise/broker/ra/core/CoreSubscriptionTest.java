@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import io.reprise.broker.engine.fixture.ReplayLogs;
 
 /** Tests topics, durable and shared subscriptions, and temporary destinations. */
 final class CoreSubscriptionTest extends CoreFixture {
@@ -91,6 +92,24 @@ final class CoreSubscriptionTest extends CoreFixture {
         assertThat(text(first) + text(second)).isEqualTo("ab");
         assertThatThrownBy(() -> subscribe.apply(new ActiveMQTopic("other"), context()))
                 .hasMessageContaining("not-allowed");
+    }
+
+    @Test
+    void refusedOptionsLeaveNoSubscription() {
+        ReplayLogs.enable(broker.administration());
+        JMSContext context = context();
+        context.setClientID("late");
+
+        assertThatThrownBy(() -> context.createDurableConsumer(context.createTopic("news;replayFrom=-PT24H&replayId=x"), "s"))
+                .hasMessageContaining("was created, to now");
+        assertThatThrownBy(() -> context.createSharedDurableConsumer(context.createTopic("news;replayFrom=beginning&replayId=x"), "s"))
+                .hasMessageContaining("a shared subscription");
+        assertThatThrownBy(() -> context.createDurableConsumer(context.createTopic("news;history=1"), "s"))
+                .hasMessageContaining("for this consumer alone");
+
+        assertThat(broker.administration().endpoint(EndpointKind.TOPIC_ENDPOINT, "late.s")).isEmpty();
+        context.createDurableConsumer(context.createTopic("news;replayFrom=beginning&replayId=x"), "s");
+        assertThat(broker.administration().endpoint(EndpointKind.TOPIC_ENDPOINT, "late.s")).isPresent();
     }
 
     @Test

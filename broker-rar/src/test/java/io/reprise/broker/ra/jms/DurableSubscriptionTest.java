@@ -18,6 +18,10 @@ import jakarta.jms.Session;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import jakarta.jms.JMSContext;
+import jakarta.jms.Topic;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests durable subscriptions, which are implemented as topic endpoints. */
 @Tag("no-linked-rerun")
@@ -29,6 +33,25 @@ class DurableSubscriptionTest extends ClientFixture {
             var message = session.createTextMessage(text);
             message.setIntProperty("magnitude", 6);
             session.createProducer(session.createTopic(topic)).send(message);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-PT24H", "2100-01-01T00:00:00Z", "rmid1:00000-00000000000-00000000-00000007"})
+    void aRefusedReplayNeitherCreatesNorReplacesASubscription(String from) throws JMSException {
+        vpn.createReplayLog();
+        try (JMSContext context = factory.createContext()) {
+            context.setClientID("late");
+            Topic replayed = context.createTopic("news?replayId=x&replayFrom=" + from);
+
+            assertThatThrownBy(() -> context.createDurableConsumer(replayed, "s")).hasMessageContaining("replay of");
+            assertThat(vpn.topicEndpoint("late.s")).isNull();
+
+            context.createDurableConsumer(context.createTopic("old"), "s").close();
+            context.createProducer().send(context.createTopic("old"), "kept");
+            assertThatThrownBy(() -> context.createDurableConsumer(replayed, "s")).hasMessageContaining("replay of");
+            assertThat(context.createDurableConsumer(context.createTopic("old"), "s").receiveBody(String.class, TIMEOUT_MILLIS))
+                    .isEqualTo("kept");
         }
     }
 

@@ -7,6 +7,7 @@ import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.ReplayScope;
 import io.reprise.broker.engine.selector.Selector;
+import io.reprise.broker.model.spi.ReplayStartCheck;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
 /**
  * Validates a replay request, and resolves it to a range of message ids. Thread-safe. May block on the database.
@@ -62,14 +64,7 @@ public record ReplayLocator(LogReader log, long originBits, InstantSource clock,
                     "it is temporary",
                     "a queue or a durable topic endpoint");
         }
-        if (config == null || !config.settings().egressEnabled()) {
-            throw new BrokerException(
-                    ErrorCode.REPLAY_DISABLED,
-                    description
-                            + (config == null
-                                    ? ": the VPN has no replay log"
-                                    : ": " + config.label() + " has egressEnabled=false; allowed: true"));
-        }
+        ReplayStartCheck check = ReplayStartCheck.of(description, Optional.ofNullable(config).map(ReplayLogConfig::view));
         requireRate(description, request.ratePerSecond());
         requireEndAfterStart(description, request);
         request.consumed().ifPresent(period -> requireValid(description, request, period));
@@ -77,13 +72,7 @@ public record ReplayLocator(LogReader log, long originBits, InstantSource clock,
         long throughMsgId = throughMsgId(description, request.to());
         if (request.from() instanceof ReplayStart.AfterMessage after) {
             long msgId = requireOwnId(description, after.id());
-            if (!log.isLogged(msgId)) {
-                throw BrokerException.refused(
-                        ErrorCode.REPLAY_START_MESSAGE_UNAVAILABLE,
-                        description + " after a message",
-                        after.id().format(),
-                        "a message that " + config.label() + " holds");
-            }
+            check.requireMessage(after.id(), log.isLogged(msgId));
             return new ReplayPlan(
                     endpoint.id(),
                     replayId,
@@ -95,7 +84,7 @@ public record ReplayLocator(LogReader log, long originBits, InstantSource clock,
                     byClient);
         }
         long fromMsgId =
-                request.from() instanceof ReplayStart.FromTime from ? msgIdBefore(description, config, from.time()) : 0;
+                request.from() instanceof ReplayStart.FromTime from ? msgIdBefore(check, from.time()) : 0;
         return new ReplayPlan(
                 endpoint.id(),
                 replayId,
@@ -189,30 +178,15 @@ public record ReplayLocator(LogReader log, long originBits, InstantSource clock,
     }
 
     private long requireOwnId(String description, ReplicationGroupMsgId id) {
-        if (id.origin() != originBits) {
-            throw BrokerException.refused(
-                    ErrorCode.INVALID_PARAMETER,
-                    "message id of a " + description,
-                    id.format(),
-                    "one of this VPN's ids");
-        }
-        return id.msgId();
+        return ReplayStartCheck.requireOwnId(description, id, originBits);
     }
 
     /** Returns the id before the first message that was spooled at or after the time. */
-    private long msgIdBefore(String description, ReplayLogConfig config, Instant time) {
-        long millis = time.toEpochMilli();
-        if (millis < config.createdMillis() || millis > clock.millis()) {
-            throw BrokerException.refused(
-                    ErrorCode.REPLAY_START_TIME_NOT_AVAILABLE,
-                    description + " from a time",
-                    time,
-                    "from " + Instant.ofEpochMilli(config.createdMillis()) + ", when " + config.label()
-                            + " was created, to now");
-        }
+    private long msgIdBefore(ReplayStartCheck check, Instant time) {
+        check.requireTime(time, clock.instant());
         // Read the last id first, so that a message committed in between falls after it.
         long last = lastMsgId.getAsLong();
-        long first = log.firstMsgIdAtOrAfter(millis);
+        long first = log.firstMsgIdAtOrAfter(time.toEpochMilli());
         return first == 0 ? last : first - 1;
     }
 

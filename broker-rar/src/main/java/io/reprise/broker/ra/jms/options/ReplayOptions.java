@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.jms.options;
 
+import io.reprise.broker.model.spi.ReplayStartCheck;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.replay.ReplayLocation;
@@ -8,6 +9,14 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import java.time.InstantSource;
 import java.util.Optional;
+import io.reprise.broker.model.management.ReplayLogAdministration;
+import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.replay.ReplayLog;
+import io.reprise.broker.model.replay.ReplayLogStatus;
+import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.vpn.Caller;
+import java.time.Duration;
 
 /**
  * The replay that a consumer requests when it binds; see docs/replay.md. The {@code id} (1–200 characters) makes it run
@@ -20,6 +29,9 @@ public record ReplayOptions(String text, ReplayLocation from, String id) {
     public static final String ID = "replayId";
     public static final String ID_ALLOWED = "1–200 characters";
     private static final int MAX_ID_CHARACTERS = 200;
+
+    /** The clock of the VPN's owner decides what lies in the future, and may be ahead of this node's. */
+    private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(5);
 
     /** Parses the two options. Throws INVALID_PARAMETER, naming the malformed one. */
     public static ReplayOptions of(String from, String id) {
@@ -43,8 +55,41 @@ public record ReplayOptions(String text, ReplayLocation from, String id) {
         try {
             return flow.startReplay(id, ReplayRequest.from(from.start(clock)));
         } catch (BrokerException e) {
-            throw new BrokerException(e.code(), this + ": " + e.getMessage(), e);
+            throw withOptions(e);
         }
+    }
+
+    /**
+     * Throws if the log cannot serve this replay. Call it before an endpoint is created for the replay, which would otherwise stay and fill.
+     * Deleting the endpoint afterwards could lose a message that was sent to it meanwhile. Blocks.
+     */
+    public void requireAvailable(BrokerSpi broker, String vpnName, String endpointName, InstantSource clock) {
+        String description = "replay of '" + endpointName + "'";
+        try {
+            ReplayLogAdministration logs = broker.replay().logs(Caller.management(vpnName));
+            ReplayStartCheck check = ReplayStartCheck.of(description, logs.replayLogView());
+            ReplayStart start = from.start(clock);
+            if (start instanceof ReplayStart.FromTime at) {
+                check.requireTime(at.time(), clock.instant().plus(CLOCK_TOLERANCE));
+            } else if (start instanceof ReplayStart.AfterMessage after) {
+                check.requireMessage(after.id(), mayHold(logs.replayLog(), description, after.id()));
+            }
+        } catch (BrokerException e) {
+            throw withOptions(e);
+        }
+    }
+
+    /** Compares with the log's range, because its listings omit erased messages, after which a replay may start. */
+    private static boolean mayHold(ReplayLog log, String description, ReplicationGroupMsgId id) {
+        log.after(0, 1)
+                .forEach(oldest -> ReplayStartCheck.requireOwnId(
+                        description, id, oldest.id().origin()));
+        ReplayLogStatus status = log.status();
+        return id.msgId() >= status.oldestMsgId() && id.msgId() <= status.newestMsgId();
+    }
+
+    private BrokerException withOptions(BrokerException refusal) {
+        return new BrokerException(refusal.code(), this + ": " + refusal.getMessage(), refusal);
     }
 
     @Override
