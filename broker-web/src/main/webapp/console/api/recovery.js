@@ -9,8 +9,11 @@ const request = async (method, path, body) =>
  * Counts what a recovery would redo. Takes a request, or a recovery that has begun.
  * @type {(recovery: Row) => Promise<Row>}
  */
-export const previewRecovery = ({ restorePoint, queueNames, topicEndpointNames, dropSends, parallel, batchSize }) =>
-  act(inVpn(), "previewRecovery", { restorePoint, queueNames, topicEndpointNames, dropSends, parallel, batchSize });
+export const previewRecovery = (recovery) => {
+  const { restorePoint, queueNames, topicEndpointNames, withoutQueueNames, dropSends, parallel, batchSize } = recovery;
+  const endpoints = { queueNames, topicEndpointNames, withoutQueueNames };
+  return act(inVpn(), "previewRecovery", { restorePoint, ...endpoints, dropSends, parallel, batchSize });
+};
 
 /** @type {(fields: Row) => Promise<Row>} */
 export const beginRecovery = (fields) => request("POST", inVpn("recoveries"), fields);

@@ -18,10 +18,11 @@ const STEP_TITLES = ["Choose the endpoints", "Stop delivery", "Restore the datab
 const lines = (text = "") => [...new Set(text.split(/\r?\n/).filter((line) => line.trim()))];
 
 /** @type {(restorePoint: string, values: Row) => Row} */
-const requestOf = (restorePoint, { queues, topicEndpoints, dropSends, parallel, batchSize }) => ({
+const requestOf = (restorePoint, { queues, topicEndpoints, without, dropSends, parallel, batchSize }) => ({
   restorePoint,
   queueNames: lines(queues),
   topicEndpointNames: lines(topicEndpoints),
+  withoutQueueNames: lines(without),
   dropSends: Boolean(dropSends),
   parallel: Boolean(parallel),
   batchSize: Number(batchSize || 1),
@@ -95,6 +96,12 @@ function Choose({ point }) {
         names("Queues", "queues", stored.queueNames),
         names("Topic endpoints", "topicEndpoints", stored.topicEndpointNames),
       ),
+      h(Field, {
+        label: "Leave out",
+        name: "without",
+        rows: 2,
+        help: "Queues whose beans answer requests and write no rows, one per line. They go on delivering.",
+      }),
       stored.applicationNames.length > 0
         ? notice("info", `The recovery restarts ${stored.applicationNames.join(", ")}, and drops what is sent again.`)
         : h(Field, { type: "checkbox", name: "dropSends", label: "Drop what consumers send again" }),

@@ -75,6 +75,7 @@ final class RestorePointOperations {
                                 "applicationNames",
                                 texts(),
                                 "Deployments such as shop.war. Their beans' endpoints are added, and a recovery restarts them and always drops sends.")
+                        .add("withoutQueueNames", texts(), "Queues of the applications to leave out.")
                         .text("backupId", "The id that the backup's files report when they are loaded.")
                         .add("schemaNames", texts(), "The schemas whose files report that id.")
                         .text(
@@ -95,7 +96,8 @@ final class RestorePointOperations {
         schemas.put(
                 "PreviewRestorePoint",
                 withEndpoints(Fields.of("Applications, and the endpoints of other consumers.")
-                        .add("applicationNames", texts(), "Deployments such as shop.war.")));
+                        .add("applicationNames", texts(), "Deployments such as shop.war.")
+                        .add("withoutQueueNames", texts(), "Queues of the applications to leave out.")));
         schemas.put(
                 "RestorePointPreview",
                 withEndpoints(Fields.of("What a restore point would be taken for.")

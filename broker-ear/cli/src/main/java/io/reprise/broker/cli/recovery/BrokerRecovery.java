@@ -36,10 +36,12 @@ final class BrokerRecovery implements Recovery {
     private final UnorderedRecovery replays;
     private final String point;
     private final Map<String, Object> options;
+    private final EndpointOptions named;
     private long id;
 
     /** @param replays supplies the fields of each endpoint's replay that {@code --json} prints */
-    BrokerRecovery(UnorderedRecovery replays, String point, Map<String, Object> options) {
+    BrokerRecovery(UnorderedRecovery replays, String point, Map<String, Object> options, EndpointOptions named) {
+        this.named = named;
         this.session = replays.session();
         this.recoveries = new RecoveryCommands(session);
         this.replays = replays;
@@ -82,7 +84,7 @@ final class BrokerRecovery implements Recovery {
     }
 
     private Map<String, Object> request() {
-        Map<String, Object> request = Endpoint.request(replays.endpoints());
+        Map<String, Object> request = named.leaveOutIn(Endpoint.request(replays.endpoints()));
         request.putAll(options);
         request.put("restorePoint", point);
         return request;

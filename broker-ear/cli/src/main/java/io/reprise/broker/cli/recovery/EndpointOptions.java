@@ -6,9 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
+import java.util.Map;
 
 /** The options that name an application's endpoints. */
 final class EndpointOptions {
+    static final String WITHOUT_QUEUE = "--without-queue";
 
     @Option(names = "--queue", paramLabel = "QUEUE", description = "A queue that the application consumes. Repeatable.")
     List<String> queues = new ArrayList<>();
@@ -19,11 +21,33 @@ final class EndpointOptions {
             description = "A durable topic endpoint that it consumes. Repeatable.")
     List<String> topicEndpoints = new ArrayList<>();
 
+    @Option(
+            names = WITHOUT_QUEUE,
+            paramLabel = "QUEUE",
+            description =
+                    "A queue of the application to leave out, because its bean answers requests and writes no rows. It goes on delivering. Repeatable.")
+    List<String> withoutQueues = new ArrayList<>();
+
+    /** Adds the queues to leave out. The field is omitted if there are none, because earlier releases refuse it. */
+    Map<String, Object> leaveOutIn(Map<String, Object> request) {
+        if (!withoutQueues.isEmpty()) {
+            request.put("withoutQueueNames", withoutQueues);
+        }
+        return request;
+    }
+
+    boolean leavesOut(Endpoint endpoint) {
+        return endpoint.kind() == Endpoint.Kind.QUEUE && withoutQueues.contains(endpoint.name());
+    }
+
     SuggestedCommand addTo(SuggestedCommand command) {
         SuggestedCommand extended = command;
         for (Endpoint endpoint : list()) {
             extended = extended.with(
                     endpoint.kind() == Endpoint.Kind.QUEUE ? "--queue" : "--topic-endpoint", endpoint.name());
+        }
+        for (String queue : withoutQueues) {
+            extended = extended.with(WITHOUT_QUEUE, queue);
         }
         return extended;
     }

@@ -82,6 +82,9 @@ final class NewRestorePoint {
             throw ExitCode.USAGE.failure(
                     "--keep is " + keep + ", but a VPN has at most " + RestorePoints.MAX_POINTS + " restore points.");
         }
+        if (applications.isEmpty() && !named.withoutQueues.isEmpty()) {
+            throw ExitCode.USAGE.failure(EndpointOptions.WITHOUT_QUEUE + " needs --application.");
+        }
         LogCommands.require(session);
         List<JsonObject> points = session.semp().list(RestorePointCommands.POINTS);
         endpoints = applications.isEmpty() ? named.list() : findEndpoints(session);
@@ -109,7 +112,7 @@ final class NewRestorePoint {
             throw ExitCode.FAILED.failure("--application needs release 1.2. Upgrade all nodes, then run "
                     + session.mention("upgrade finalize") + ".");
         }
-        Map<String, Object> request = Endpoint.request(named.list());
+        Map<String, Object> request = named.leaveOutIn(Endpoint.request(named.list()));
         request.put(RestorePointCommands.APPLICATIONS, applications);
         JsonObject preview = session.semp().action("/previewRestorePoint", request);
         preview.getJsonArray("warnings")
@@ -142,7 +145,7 @@ final class NewRestorePoint {
         if (keptPoints() != ALL) {
             retention(session.semp()).requireRoom().ifPresent(oldest -> delete(session, oldest));
         }
-        Map<String, Object> request = new HashMap<>(position);
+        Map<String, Object> request = named.leaveOutIn(new HashMap<>(position));
         request.put("restorePointName", name);
         request.put("replace", replace);
         if (!applications.isEmpty()) {

@@ -140,7 +140,7 @@ public final class RecoverCommand implements Callable<Integer> {
             if (batchSize > 0) {
                 options.put(BrokerRecovery.BATCH_SIZE, batchSize);
             }
-            return new BrokerRecovery(replays, point, options);
+            return new BrokerRecovery(replays, point, options, named);
         }
         if (dropSends) {
             throw needsRelease("--drop-sends", "1.1");
@@ -186,7 +186,11 @@ public final class RecoverCommand implements Callable<Integer> {
             throw ExitCode.USAGE.failure("Restore point " + point
                     + " is for the whole VPN. Name the application's endpoints with --queue or --topic-endpoint.");
         }
-        return endpoints;
+        List<Endpoint> rest = endpoints.stream().filter(endpoint -> !named.leavesOut(endpoint)).toList();
+        if (rest.isEmpty()) {
+            throw ExitCode.USAGE.failure(EndpointOptions.WITHOUT_QUEUE + " leaves no endpoint to recover.");
+        }
+        return rest;
     }
 
     /** A failure leaves delivery stopped, because the database may be half restored. */

@@ -19,6 +19,17 @@ class RecoverCommandTest {
     }
 
     @Test
+    void anEndpointMustRemain() {
+        assertThat(broker.run(2, "recover p --queue q --without-queue q --dry-run"))
+                .contains("leaves no endpoint to recover");
+    }
+
+    @Test
+    void onlyAnApplicationsPointCanLeaveAQueueOut() {
+        assertThat(broker.run(2, "restore-point create p --without-queue q")).contains("needs --application");
+    }
+
+    @Test
     void batchesNeedAFinalizedUpgrade() {
         broker.answerSemp("monitor/nodes", "[{'formatLevel':3}]");
 

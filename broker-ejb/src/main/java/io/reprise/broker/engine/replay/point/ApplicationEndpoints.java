@@ -14,7 +14,7 @@ import java.util.List;
 final class ApplicationEndpoints {
     private ApplicationEndpoints() {}
 
-    /** @param others the endpoints of further consumers */
+    /** @param others the endpoints of further consumers, and the queues to leave out */
     static RestorePointPreview find(VpnCore core, ApplicationAccess access, List<String> given, EndpointNames others) {
         if (given.isEmpty()) {
             return new RestorePointPreview(given, ChosenEndpoints.canonical(core, others), List.of());
@@ -27,7 +27,7 @@ final class ApplicationEndpoints {
                 .toList();
         EndpointNames endpoints = ChosenEndpoints.namesOf(
                         beans.stream().flatMap(bean -> bean.endpoint().stream()).toList())
-                .and(ChosenEndpoints.canonical(core, others));
+                .and(others.named());
         if (endpoints.equals(EndpointNames.ALL)) {
             throw new BrokerException(
                     ErrorCode.NOT_ALLOWED,
@@ -37,7 +37,7 @@ final class ApplicationEndpoints {
         }
         return new RestorePointPreview(
                 names,
-                endpoints,
+                ChosenEndpoints.without(core, endpoints, others.leftOutQueues()),
                 beans.stream()
                         .filter(bean -> bean.endpoint().isEmpty())
                         .map(ApplicationBean::describeOmission)

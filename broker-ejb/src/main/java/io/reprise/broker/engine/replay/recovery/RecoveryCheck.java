@@ -117,9 +117,7 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
             String awaited = open.isEmpty() ? recovery.freshStart().obstacle() : open;
             progress = awaited.isEmpty() ? progress : progress.become(RecoveryState.STOPPING, awaited);
         } else if (progress.state() == RecoveryState.REDOING) {
-            progress = progress.become(
-                    RecoveryState.REDOING,
-                    head.map(this::obstacle).or(() -> pause).orElseGet(this::obstacleOfAny));
+            progress = progress.become(RecoveryState.REDOING, pause.orElseGet(() -> describeWait(head)));
         }
         boolean isWaiting = !progress.reason().isEmpty();
         return new RecoveryStatus(
@@ -138,6 +136,13 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
                 progress.differing().firstMsgId(),
                 RiskLists.shorten(progress.risks()),
                 remainingTime.filter(time -> !isWaiting));
+    }
+
+    private String describeWait(Optional<Consumption> head) {
+        String obstacle = head.map(this::obstacle).orElseGet(this::obstacleOfAny);
+        return obstacle.isEmpty()
+                ? ""
+                : (obstacle + " " + new AwaitedReplies(core).describeHeldBy(recovery)).strip();
     }
 
     /** Returns an empty text once all deliveries and their commits have ended. */

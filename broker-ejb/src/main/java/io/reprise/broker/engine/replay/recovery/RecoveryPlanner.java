@@ -41,6 +41,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
+import io.reprise.broker.model.endpoint.EndpointKind;
 
 /** Finds what a recovery must redo on each endpoint. Blocks on the database. */
 final class RecoveryPlanner {
@@ -51,6 +52,7 @@ final class RecoveryPlanner {
     private final RecoveryCatalog recoveries;
     private final NodeApplications.Answers nodes;
     private final ApplicationAccess access;
+    private final List<EndpointConfig> leftOut;
     private final List<Part> parts = new ArrayList<>();
 
     /** @param erased how many of the consumed messages in the log are erased */
@@ -74,7 +76,14 @@ final class RecoveryPlanner {
         point = points.require(given.restorePoint());
         nodes = access.nodes();
         RecoveryOptions options = optionsFor(point, given.options());
-        request = new RecoveryRequest(point.name(), ChosenEndpoints.canonical(core, namesIn(given, point)), options);
+        List<String> leftOutQueues = given.endpoints().leftOutQueues();
+        request = new RecoveryRequest(
+                point.name(),
+                ChosenEndpoints.without(core, namesIn(given.endpoints().named()), leftOutQueues),
+                options);
+        leftOut = leftOutQueues.stream()
+                .flatMap(name -> Stream.ofNullable(core.directory().resolve(EndpointKind.QUEUE, name)))
+                .toList();
         ConsumedPeriod period =
                 new ConsumedPeriod(Optional.empty(), Optional.empty(), options.acceptGap(), point.name());
         ReplayRequest replay = new ReplayRequest(
@@ -109,17 +118,36 @@ final class RecoveryPlanner {
     }
 
     /** It never defaults to all endpoints, because other applications would repeat work that they have not lost. */
-    private static EndpointNames namesIn(RecoveryRequest request, StoredPoint point) {
-        if (!point.applications().isEmpty()) {
-            return point.endpoints().and(request.endpoints());
+    private EndpointNames namesIn(EndpointNames given) {
+        if (!point.applications().isEmpty() && !areThoseOfAStoppedRecovery(given)) {
+            return point.endpoints().and(given);
         }
-        EndpointNames names = request.endpoints().equals(EndpointNames.ALL) ? point.endpoints() : request.endpoints();
+        EndpointNames names = given.equals(EndpointNames.ALL) ? point.endpoints() : given;
         if (names.equals(EndpointNames.ALL)) {
             throw new BrokerException(
                     ErrorCode.MISSING_PARAMETER,
                     point.label() + " is for the whole VPN, so the recovery must name the application's endpoints");
         }
         return names;
+    }
+
+    /** A recovery stores only the endpoints that it has. Its redo must not bring back a queue that it has left out. */
+    private boolean areThoseOfAStoppedRecovery(EndpointNames names) {
+        return stopped().anyMatch(begun -> begun.request().endpoints().equals(names));
+    }
+
+    private Stream<StoredRecovery> stopped() {
+        return recoveries.unfinished().stream()
+                .filter(begun -> begun.state() == RecoveryState.STOPPED
+                        && begun.request().restorePoint().equals(point.name()));
+    }
+
+    boolean includes(EndpointConfig endpoint) {
+        return parts.stream().anyMatch(part -> part.endpoint().id() == endpoint.id());
+    }
+
+    boolean leavesOut(EndpointConfig endpoint) {
+        return leftOut.stream().anyMatch(queue -> queue.id() == endpoint.id());
     }
 
     /** Returns the request with the names of its endpoints. */
@@ -214,7 +242,8 @@ final class RecoveryPlanner {
         return new RecoveryPreview(
                 parts.stream().map(this::preview).toList(),
                 warnings(),
-                RiskLists.shorten(new Redaction(access).of(risks(), applications())),
+                RiskLists.shorten(new Redaction(access)
+                        .of(RiskLists.join(new AwaitedReplies(core).expectedOf(parts), risks()), applications())),
                 new RedoEstimate(core, request.options()).of(parts));
     }
 
@@ -226,10 +255,8 @@ final class RecoveryPlanner {
 
     /** Once delivery has stopped, the owner may have restarted an application already. */
     private ApplicationRisks applicationRisks() {
-        FreshStart freshStart = recoveries.unfinished().stream()
-                .filter(begun -> begun.state() == RecoveryState.STOPPED
-                        && begun.request().restorePoint().equals(point.name())
-                        && endpoints().stream().allMatch(begun::includes))
+        FreshStart freshStart = stopped()
+                .filter(begun -> endpoints().stream().allMatch(begun::includes))
                 .map(begun -> new FreshStart(applications(), begun.freshStart().staleIds(), ""))
                 .findAny()
                 .orElseGet(this::freshStart);
@@ -259,8 +286,7 @@ final class RecoveryPlanner {
         if (!point.endpoints().equals(EndpointNames.ALL)) {
             core.directory().all().stream()
                     .filter(point::isFor)
-                    .filter(named ->
-                            parts.stream().noneMatch(part -> part.endpoint().id() == named.id()))
+                    .filter(named -> !includes(named))
                     .forEach(named ->
                             warnings.add("The point also names " + named.label() + ", which is not recovered."));
         }

@@ -56,14 +56,49 @@ public final class RecoverySteps implements BackgroundTask {
             catalog.unfinished().stream()
                     .filter(other -> plan.endpoints().stream().anyMatch(other::names))
                     .forEach(replaced -> requireRightToEnd(replaced, access));
+            plan.requireNoOtherReplay();
+            replacedBy(plan).forEach(replaced -> release(replaced, plan));
             long id = catalog.nextId();
             core.configure(state -> catalog.planStoring(beginning(id, plan, state.lastCommitNo() + 1)))
                     .await()
                     .orThrow();
-            cancelReplays(catalog.require(id));
-            setEgress(catalog.require(id), false);
+            cancelReplays(endpointsOf(catalog.require(id)));
+            setEgress(endpointsOf(catalog.require(id)), false);
             return id;
         }
+    }
+
+    /** Throws if the plan would take over only a part of one. */
+    private List<StoredRecovery> replacedBy(RecoveryPlanner plan) {
+        List<StoredRecovery> replaced = catalog.unfinished().stream()
+                .filter(other -> plan.endpoints().stream().anyMatch(other::names))
+                .toList();
+        for (StoredRecovery other : replaced) {
+            if (!endpointsOf(other).stream()
+                    .map(EndpointDispatch::config)
+                    .allMatch(endpoint -> plan.includes(endpoint) || plan.leavesOut(endpoint))) {
+                throw new BrokerException(
+                        ErrorCode.NOT_ALLOWED,
+                        "Some of the endpoints belong to " + other.label()
+                                + ". Include all of its endpoints, or finish or cancel it first");
+            }
+        }
+        return replaced;
+    }
+
+    /** Prepares the queues that the plan leaves out to deliver again. Their gate holds them until the recovery is replaced. */
+    private void release(StoredRecovery replaced, RecoveryPlanner plan) {
+        List<EndpointDispatch> leftOut = endpointsOf(replaced).stream()
+                .filter(endpoint -> plan.leavesOut(endpoint.config()))
+                .toList();
+        if (!leftOut.isEmpty()) {
+            cancelReplays(leftOut);
+            setEgress(leftOut, true);
+        }
+    }
+
+    private List<EndpointDispatch> endpointsOf(StoredRecovery recovery) {
+        return new RecoveryCheck(core, recovery).endpoints();
     }
 
     /** Returns the new recovery, and then those that it replaces, so that no endpoint is released in between. */
@@ -79,18 +114,10 @@ public final class RecoverySteps implements BackgroundTask {
                 Map.of(),
                 plan.freshStart());
         List<StoredRecovery> changed = new ArrayList<>(List.of(begun));
-        for (StoredRecovery other : catalog.unfinished()) {
-            if (plan.endpoints().stream().anyMatch(other::names)) {
-                RecoveryCheck check = new RecoveryCheck(core, other);
-                if (!check.endpoints().stream().map(EndpointDispatch::config).allMatch(begun::includes)) {
-                    throw new BrokerException(
-                            ErrorCode.NOT_ALLOWED,
-                            "Some of the endpoints belong to " + other.label()
-                                    + ". Include all of its endpoints, or finish or cancel it first");
-                }
-                changed.add(other.with(
-                        check.counted().become(RecoveryState.CANCELLED, "Recovery " + id + " replaced it."), commitNo));
-            }
+        for (StoredRecovery other : replacedBy(plan)) {
+            StoredRecovery.Progress counts = new RecoveryCheck(core, other).counted();
+            changed.add(
+                    other.with(counts.become(RecoveryState.CANCELLED, "Recovery " + id + " replaced it."), commitNo));
         }
         return changed;
     }
@@ -110,7 +137,7 @@ public final class RecoverySteps implements BackgroundTask {
                     .requireNoGap();
             FreshStart freshStart = recovery.freshStart().restored(plan.applications(), plan.nodes());
             List<RecoveryRisk> unverified = LoadedBackups.check(core, plan.point(), access.isVpnOnly());
-            cancelReplays(recovery);
+            cancelReplays(endpointsOf(recovery));
             plan.parts()
                     .forEach(part -> new EarlierAttempts(
                                     core, plan.point(), part.endpoint().id(), part.consumed())
@@ -126,7 +153,7 @@ public final class RecoverySteps implements BackgroundTask {
                                 .replay()
                                 .generation());
             }
-            setEgress(recovery, true);
+            setEgress(endpointsOf(recovery), true);
             store(
                     new StoredRecovery(
                             id,
@@ -153,8 +180,8 @@ public final class RecoverySteps implements BackgroundTask {
         synchronized (catalog) {
             StoredRecovery recovery = require(id, access, state -> !state.hasEnded(), "It has ended already");
             StoredRecovery.Progress counts = new RecoveryCheck(core, recovery).counted();
-            cancelReplays(recovery);
-            setEgress(recovery, true);
+            cancelReplays(endpointsOf(recovery));
+            setEgress(endpointsOf(recovery), true);
             store(recovery, counts.become(RecoveryState.CANCELLED, "An administrator cancelled it."));
         }
     }
@@ -196,11 +223,10 @@ public final class RecoverySteps implements BackgroundTask {
     }
 
     private List<RecoveryRisk> risksAfterRedo(StoredRecovery recovery, List<RecoveryRisk> known) {
-        List<EndpointConfig> endpoints = new RecoveryCheck(core, recovery)
-                .endpoints().stream().map(EndpointDispatch::config).toList();
+        List<EndpointConfig> endpoints = endpointsOf(recovery).stream().map(EndpointDispatch::config).toList();
         return new ApplicationRisks(
                         core, epoch.applications(NodeApplications.Request.LIST), endpoints, recovery.freshStart())
-                .afterRedo(known, lostCommits(recovery));
+                .afterRedo(RiskLists.join(new AwaitedReplies(core).missedIn(recovery), known), lostCommits(recovery));
     }
 
     /** Returns the commits between the point and the recovery, unless the point has been deleted. */
@@ -244,8 +270,8 @@ public final class RecoverySteps implements BackgroundTask {
     }
 
     /** Another kind of replay has no work left, and completes by itself. Cancelling it would bring back the backlog that it replaced. */
-    private void cancelReplays(StoredRecovery recovery) {
-        for (EndpointDispatch endpoint : new RecoveryCheck(core, recovery).endpoints()) {
+    private void cancelReplays(List<EndpointDispatch> endpoints) {
+        for (EndpointDispatch endpoint : endpoints) {
             EndpointReplay replay = endpoint.storedSummary().replay();
             if (replay.state().isRunning() && replay.scope().rollForward() != null) {
                 CommitOutcome outcome = new ReplayDecider(core)
@@ -259,11 +285,10 @@ public final class RecoverySteps implements BackgroundTask {
     }
 
     /** The gate stops delivery. The attribute shows that to clients and scripts that know nothing of recoveries. */
-    private void setEgress(StoredRecovery recovery, boolean enabled) {
+    private void setEgress(List<EndpointDispatch> endpoints, boolean enabled) {
         ConfigurationDraft.commit(
                 core,
-                draft -> new RecoveryCheck(core, recovery)
-                        .endpoints().stream()
+                draft -> endpoints.stream()
                                 .map(EndpointDispatch::config)
                                 .filter(endpoint -> endpoint.settings().egressEnabled() != enabled)
                                 .forEach(endpoint -> new EndpointSteps(draft)

@@ -10,11 +10,17 @@ import java.util.function.Function;
 final class EndpointNameFields {
     static final String QUEUES = "queueNames";
     static final String TOPIC_ENDPOINTS = "topicEndpointNames";
+    static final String WITHOUT_QUEUES = "withoutQueueNames";
 
     private EndpointNameFields() {}
 
     static EndpointNames read(JsonFields fields) {
         return new EndpointNames(fields.texts(QUEUES), fields.texts(TOPIC_ENDPOINTS));
+    }
+
+    /** For the requests that can also leave queues out. */
+    static EndpointNames readWithExceptions(JsonFields fields) {
+        return read(fields).without(fields.texts(WITHOUT_QUEUES));
     }
 
     static <T> AttributeTable<T> addTo(AttributeTable<T> table, Function<T, EndpointNames> names) {

@@ -177,6 +177,7 @@ public final class RecoveryResource extends EngineResource {
                         POINT,
                         EndpointNameFields.QUEUES,
                         EndpointNameFields.TOPIC_ENDPOINTS,
+EndpointNameFields.WITHOUT_QUEUES,
                         DROP_SENDS,
                         PARALLEL,
                         ACCEPT_GAP,
@@ -186,7 +187,7 @@ public final class RecoveryResource extends EngineResource {
         fields.require(POINT, allowed);
         RecoveryRequest request = new RecoveryRequest(
                 fields.text(POINT, allowed).orElse(""),
-                EndpointNameFields.read(fields),
+                EndpointNameFields.readWithExceptions(fields),
                 options(fields).apply(RecoveryOptions.DEFAULT));
         fields.problems().throwIfAny();
         return request;

@@ -61,7 +61,8 @@ public final class RestorePointResource extends EngineResource {
             SCHEMAS,
             DeliveryPauseResource.ID,
             EndpointNameFields.QUEUES,
-            EndpointNameFields.TOPIC_ENDPOINTS);
+            EndpointNameFields.TOPIC_ENDPOINTS,
+            EndpointNameFields.WITHOUT_QUEUES);
 
     private static final AttributeTable<Observed> ATTRIBUTES = EndpointNameFields.addTo(
             new AttributeTable<Observed>(VpnCall.VPN_NAME)
@@ -126,7 +127,7 @@ public final class RestorePointResource extends EngineResource {
         RestorePointRequest request = new RestorePointRequest(
                 fields.text(NAME, "1–100 characters").orElse(""),
                 fields.flag(REPLACE).orElse(false),
-                EndpointNameFields.read(fields),
+                EndpointNameFields.readWithExceptions(fields),
                 fields.text(DeliveryPauseResource.ID, "the id of a pause of delivery")
                         .orElse(""),
                 fields.texts(APPLICATIONS),
@@ -164,9 +165,9 @@ public final class RestorePointResource extends EngineResource {
         JsonFields fields = JsonFields.ofBody(
                 call.semp().uri(),
                 json,
-                Set.of(APPLICATIONS, EndpointNameFields.QUEUES, EndpointNameFields.TOPIC_ENDPOINTS));
+                Set.of(APPLICATIONS, EndpointNameFields.QUEUES, EndpointNameFields.TOPIC_ENDPOINTS, EndpointNameFields.WITHOUT_QUEUES));
         List<String> applications = fields.texts(APPLICATIONS);
-        EndpointNames others = EndpointNameFields.read(fields);
+        EndpointNames others = EndpointNameFields.readWithExceptions(fields);
         fields.problems().throwIfAny();
         RestorePointPreview preview = points(call).preview(applications, others);
         return SempResponses.done(

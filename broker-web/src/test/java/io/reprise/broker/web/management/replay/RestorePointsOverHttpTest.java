@@ -57,6 +57,17 @@ class RestorePointsOverHttpTest {
     }
 
     @Test
+    void aRecoveryLeavesOutTheNamedQueues() {
+        server.engine().createEndpoint(EndpointKind.QUEUE, "lookups", "l");
+        call("POST", POINTS, "{'restorePointName':'p','queueNames':['q','lookups']}");
+
+        assertThat(call("POST", RECOVERIES, "{'restorePoint':'p','withoutQueueNames':['lookups']}")
+                        .data()
+                        .getJsonArray("queueNames"))
+                .hasToString("[\"q\"]");
+    }
+
+    @Test
     void aRecoveryKeepsItsOptionsUnlessTheRedoChangesThem() {
         call("POST", POINTS, "{'restorePointName':'p'}");
         assertThat(call("POST", RECOVERIES, "{'restorePoint':'p'}").sempDescription())

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.Optional;
 
 /**
  * The steps of {@link TestBroker#rehearseRecovery} after the backup and the traffic.
@@ -16,11 +17,17 @@ import java.util.TreeSet;
 record Rehearsal(BrokerDriver driver, RestorableDatabase database, List<String> ignored) {
     static final String POINT = "rehearsal";
 
+    private static final System.Logger LOG = System.getLogger(Rehearsal.class.getName());
+    private static final String USUAL_CAUSES =
+            "Look for generated keys, the clock, random numbers, and rows that are written without a message, by a timer or at deployment. Check that deployment does not recreate the tables.";
+
     void recoverAndCompare(int batchSize) {
         driver.awaitProcessed(POINT, TestBroker.DEFAULT_TIMEOUT);
         Map<String, TableRows> original = TableRows.readAll(database);
         requireKnownNames(original.values());
-        long id = driver.beginRecovery(POINT, List.of(), TestBroker.RESTART_TIMEOUT);
+        Optional<String> requests = describeRequests();
+        requests.ifPresent(warning -> LOG.log(System.Logger.Level.WARNING, warning));
+        long id = driver.beginRecovery(POINT, List.of(), List.of(), TestBroker.RESTART_TIMEOUT);
         database.restore();
         List<String> findings = new ArrayList<>();
         try {
@@ -32,8 +39,15 @@ record Rehearsal(BrokerDriver driver, RestorableDatabase database, List<String> 
         if (!findings.isEmpty()) {
             throw new AssertionError(
                     "The recovery did not reproduce the original work:\n  " + String.join("\n  ", findings)
-                            + "\nLook for generated keys, the clock, random numbers, and rows that are written without a message, by a timer or at deployment. Check that deployment does not recreate the tables.");
+                            + "\n" + requests.map(warning -> warning + "\nIf that is not the cause: ").orElse("") + USUAL_CAUSES);
         }
+    }
+
+    /** They are no reason to refuse, because their sender can be the test itself. */
+    private Optional<String> describeRequests() {
+        return driver.describeRequests(POINT).stream()
+                .reduce((first, second) -> first + " " + second)
+                .map(text -> text + " In a test, call broker.withoutQueues(name).rehearseRecovery.");
     }
 
     private boolean isIgnored(String name) {

@@ -30,8 +30,14 @@ public final class TestBroker {
 
     private final BrokerDriver driver;
     private final TestFiles files;
+    private final List<String> withoutQueues;
 
     TestBroker(BrokerDriver driver, TestFiles files) {
+        this(driver, files, List.of());
+    }
+
+    private TestBroker(BrokerDriver driver, TestFiles files, List<String> withoutQueues) {
+        this.withoutQueues = withoutQueues;
         this.driver = driver;
         this.files = files;
     }
@@ -126,10 +132,18 @@ public final class TestBroker {
         String pause = driver.pauseDelivery(DEFAULT_TIMEOUT);
         try {
             backup.run();
-            driver.createRestorePoint(name, pause, applications);
+            driver.createRestorePoint(name, pause, applications, withoutQueues);
         } finally {
             driver.resumeDelivery(pause);
         }
+    }
+
+    /**
+     * Returns a client whose restore points, rehearsals and recoveries leave these queues of the application out, as {@code --without-queue}
+     * does. Use it for a queue whose bean answers another bean's requests, and writes no rows.
+     */
+    public TestBroker withoutQueues(String... queues) {
+        return new TestBroker(driver, files, List.of(queues));
     }
 
     /**
@@ -176,7 +190,7 @@ public final class TestBroker {
 
     private void recover(String point, List<String> queues, Runnable restore, boolean dropSends) {
         Duration timeout = queues.isEmpty() ? RESTART_TIMEOUT : DEFAULT_TIMEOUT;
-        long id = driver.beginRecovery(point, List.copyOf(queues), timeout);
+        long id = driver.beginRecovery(point, List.copyOf(queues), withoutQueues, timeout);
         restore.run();
         driver.finishRecovery(id, dropSends, 1, timeout);
     }

@@ -52,6 +52,8 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import io.reprise.broker.model.replay.RecoveryRisk;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Carries out a test's calls on a broker in this JVM, which must be in test mode. Thread-safe. */
 public final class EngineDriver implements BrokerDriver {
@@ -221,11 +223,12 @@ public final class EngineDriver implements BrokerDriver {
     }
 
     @Override
-    public void createRestorePoint(String name, String pauseId, List<String> applications) {
+    public void createRestorePoint(String name, String pauseId, List<String> applications, List<String> withoutQueues) {
         broker.replay()
                 .restorePoints(KIT)
                 .create(RestorePointRequest.named(name)
                         .replacing()
+                        .of(EndpointNames.ALL.without(withoutQueues))
                         .during(pauseId)
                         .ofApplications(applications));
     }
@@ -254,15 +257,29 @@ public final class EngineDriver implements BrokerDriver {
     }
 
     @Override
+    public List<String> describeRequests(String point) {
+        RecoveryRequest request = new RecoveryRequest(point, EndpointNames.ALL, RecoveryOptions.DEFAULT);
+        return broker.replay().recoveries(KIT).preview(request).risks().stream()
+                .map(RecoveryRisk::text)
+                .filter(EngineDriver::namesRequests)
+                .toList();
+    }
+
+    private static boolean namesRequests(String text) {
+        return text.contains("--without-queue");
+    }
+
+    @Override
     public void replayFromRestorePoint(String queue, String name) {
         broker.replay().start(KIT, EndpointKind.QUEUE, queue, ReplayRequest.since(name));
     }
 
     @Override
-    public long beginRecovery(String point, List<String> queues, Duration timeout) {
+    public long beginRecovery(String point, List<String> queues, List<String> withoutQueues, Duration timeout) {
+        EndpointNames names = new EndpointNames(queues, List.of()).without(withoutQueues);
         long id = broker.replay()
                 .recoveries(KIT)
-                .begin(new RecoveryRequest(point, new EndpointNames(queues, List.of()), RecoveryOptions.DEFAULT))
+                .begin(new RecoveryRequest(point, names, RecoveryOptions.DEFAULT))
                 .id();
         awaitRecovery(id, RecoveryState.STOPPING, RecoveryState.STOPPED, timeout);
         return id;
@@ -276,8 +293,13 @@ public final class EngineDriver implements BrokerDriver {
 
     private void awaitRecovery(long id, RecoveryState passing, RecoveryState expected, Duration timeout) {
         Recoveries recoveries = broker.replay().recoveries(KIT);
-        Polling.until(timeout, () -> recoveries.get(id).state() != passing);
-        RecoveryStatus status = recoveries.get(id);
+        AtomicReference<RecoveryStatus> latest = new AtomicReference<>(recoveries.get(id));
+        // No wait helps a redo that holds back its own request.
+        Polling.until(timeout, () -> {
+            RecoveryStatus seen = latest.updateAndGet(earlier -> recoveries.get(id));
+            return seen.state() != passing || namesRequests(seen.reason());
+        });
+        RecoveryStatus status = Objects.requireNonNull(latest.get());
         if (status.state() != expected) {
             throw new IllegalStateException(
                     "The recovery is " + status.state().text() + ". " + status.reason() + "\n" + explainBacklogs());

@@ -42,15 +42,18 @@ public interface BrokerDriver {
     /** Does nothing if the pause has ended. */
     void resumeDelivery(String pauseId);
 
-    void createRestorePoint(String name, String pauseId, List<String> applications);
+    void createRestorePoint(String name, String pauseId, List<String> applications, List<String> withoutQueues);
 
     /** Waits until a point's endpoints are empty. Fails if they have consumed nothing since the point. */
     void awaitProcessed(String point, Duration timeout);
 
+    /** Returns what the plan of a recovery says about requests that it would not answer. */
+    List<String> describeRequests(String point);
+
     void replayFromRestorePoint(String queue, String name);
 
     /** Returns the recovery's id, once the database can be restored. */
-    long beginRecovery(String point, List<String> queues, Duration timeout);
+    long beginRecovery(String point, List<String> queues, List<String> withoutQueues, Duration timeout);
 
     /** Returns once all work is redone. */
     void finishRecovery(long id, boolean dropSends, int batchSize, Duration timeout);
