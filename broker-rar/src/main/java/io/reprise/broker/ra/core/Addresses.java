@@ -240,7 +240,8 @@ final class Addresses {
 
     /** For a durable subscription, which a core client creates before its consumer. */
     void checkOptions(ConsumerRequest request, VpnSpi vpn) {
-        if (request.destination().replay().isPresent() || request.destination().live().isPresent()) {
+        if (request.destination().replay().isPresent()
+                || request.destination().live().isPresent()) {
             requireSubscribe(request);
             flows(vpn).checkOptions(request);
         }

@@ -5,6 +5,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.ErrorKind;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.replay.ReplayRange;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.ClockLead;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.ra.jms.options.ReplayOptions;
@@ -12,7 +13,6 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.InstantSource;
 import java.util.Optional;
-import io.reprise.broker.model.spi.BrokerSpi;
 
 /**
  * Requests an activation's configured replay each time it binds. The engine ignores a replay id that it has accepted

@@ -3,6 +3,7 @@ package io.reprise.broker.ra.inbound;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.DurableSubscription;
 import io.reprise.broker.model.delivery.DurableSubscription.Sharing;
+import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
@@ -25,7 +26,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.reprise.broker.model.endpoint.AccessType;
 
 /** One attempt to bind: creates or updates the endpoint and its subscriptions, then binds a flow. */
 final class EndpointSetup {
@@ -100,7 +100,8 @@ final class EndpointSetup {
     }
 
     boolean allowsExclusive() {
-        boolean shared = destination.kind() != EndpointKind.QUEUE && settings.subscription().shared();
+        boolean shared = destination.kind() != EndpointKind.QUEUE
+                && settings.subscription().shared();
         return !shared && !settings.endpoint().accessType().equals(Optional.of(AccessType.NON_EXCLUSIVE));
     }
 

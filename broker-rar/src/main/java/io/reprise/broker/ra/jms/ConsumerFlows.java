@@ -13,6 +13,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.RepeatedFailures;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.ClockLead;
 import io.reprise.broker.model.spi.QueueChange;
@@ -29,7 +30,6 @@ import io.reprise.broker.ra.live.LiveSubscriptionSpec;
 import io.reprise.broker.ra.live.ResumePosition;
 import java.time.InstantSource;
 import java.util.List;
-import io.reprise.broker.model.management.EndpointAdministration;
 
 /**
  * Binds a client's consumers to endpoints, or opens live (queueless) subscriptions. The clock resolves relative replay

@@ -3,6 +3,7 @@ package io.reprise.broker.ra.amqp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import jakarta.jms.InvalidClientIDRuntimeException;
 import jakarta.jms.InvalidDestinationRuntimeException;
@@ -18,7 +19,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import io.reprise.broker.engine.fixture.ReplayLogs;
 
 /** Subscriptions through stock Qpid JMS. */
 @Tag("no-linked-rerun")
@@ -39,16 +39,20 @@ class RemoteTopicTest extends AmqpFixture {
         JMSContext context = context();
         context.setClientID("late");
 
-        assertThatThrownBy(() -> context.createDurableConsumer(context.createTopic("news?replayFrom=-PT24H&replayId=x"), "s"))
+        assertThatThrownBy(() ->
+                        context.createDurableConsumer(context.createTopic("news?replayFrom=-PT24H&replayId=x"), "s"))
                 .hasMessageContaining("was created, to now");
-        assertThatThrownBy(() -> context.createSharedDurableConsumer(context.createTopic("news?replayFrom=beginning&replayId=x"), "s"))
+        assertThatThrownBy(() -> context.createSharedDurableConsumer(
+                        context.createTopic("news?replayFrom=beginning&replayId=x"), "s"))
                 .hasMessageContaining("a shared subscription");
         assertThatThrownBy(() -> context.createDurableConsumer(context.createTopic("news?history=1"), "s"))
                 .hasMessageContaining("for this consumer alone");
 
-        assertThat(broker.administration().endpoint(EndpointKind.TOPIC_ENDPOINT, "late.s")).isEmpty();
+        assertThat(broker.administration().endpoint(EndpointKind.TOPIC_ENDPOINT, "late.s"))
+                .isEmpty();
         context.createDurableConsumer(context.createTopic("news?replayFrom=beginning&replayId=x"), "s");
-        assertThat(broker.administration().endpoint(EndpointKind.TOPIC_ENDPOINT, "late.s")).isPresent();
+        assertThat(broker.administration().endpoint(EndpointKind.TOPIC_ENDPOINT, "late.s"))
+                .isPresent();
     }
 
     @Test

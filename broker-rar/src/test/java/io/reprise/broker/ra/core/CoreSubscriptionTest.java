@@ -3,6 +3,7 @@ package io.reprise.broker.ra.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.spi.transfer.EndpointBacklog;
@@ -28,7 +29,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import io.reprise.broker.engine.fixture.ReplayLogs;
 
 /** Tests topics, durable and shared subscriptions, and temporary destinations. */
 final class CoreSubscriptionTest extends CoreFixture {
@@ -100,16 +100,20 @@ final class CoreSubscriptionTest extends CoreFixture {
         JMSContext context = context();
         context.setClientID("late");
 
-        assertThatThrownBy(() -> context.createDurableConsumer(context.createTopic("news;replayFrom=-PT24H&replayId=x"), "s"))
+        assertThatThrownBy(() ->
+                        context.createDurableConsumer(context.createTopic("news;replayFrom=-PT24H&replayId=x"), "s"))
                 .hasMessageContaining("was created, to now");
-        assertThatThrownBy(() -> context.createSharedDurableConsumer(context.createTopic("news;replayFrom=beginning&replayId=x"), "s"))
+        assertThatThrownBy(() -> context.createSharedDurableConsumer(
+                        context.createTopic("news;replayFrom=beginning&replayId=x"), "s"))
                 .hasMessageContaining("a shared subscription");
         assertThatThrownBy(() -> context.createDurableConsumer(context.createTopic("news;history=1"), "s"))
                 .hasMessageContaining("for this consumer alone");
 
-        assertThat(broker.administration().endpoint(EndpointKind.TOPIC_ENDPOINT, "late.s")).isEmpty();
+        assertThat(broker.administration().endpoint(EndpointKind.TOPIC_ENDPOINT, "late.s"))
+                .isEmpty();
         context.createDurableConsumer(context.createTopic("news;replayFrom=beginning&replayId=x"), "s");
-        assertThat(broker.administration().endpoint(EndpointKind.TOPIC_ENDPOINT, "late.s")).isPresent();
+        assertThat(broker.administration().endpoint(EndpointKind.TOPIC_ENDPOINT, "late.s"))
+                .isPresent();
     }
 
     @Test

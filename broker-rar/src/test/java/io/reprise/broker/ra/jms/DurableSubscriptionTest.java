@@ -12,14 +12,14 @@ import jakarta.jms.Connection;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.InvalidClientIDException;
 import jakarta.jms.InvalidDestinationException;
+import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
+import jakarta.jms.Topic;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import jakarta.jms.JMSContext;
-import jakarta.jms.Topic;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -44,13 +44,16 @@ class DurableSubscriptionTest extends ClientFixture {
             context.setClientID("late");
             Topic replayed = context.createTopic("news?replayId=x&replayFrom=" + from);
 
-            assertThatThrownBy(() -> context.createDurableConsumer(replayed, "s")).hasMessageContaining("replay of");
+            assertThatThrownBy(() -> context.createDurableConsumer(replayed, "s"))
+                    .hasMessageContaining("replay of");
             assertThat(vpn.topicEndpoint("late.s")).isNull();
 
             context.createDurableConsumer(context.createTopic("old"), "s").close();
             context.createProducer().send(context.createTopic("old"), "kept");
-            assertThatThrownBy(() -> context.createDurableConsumer(replayed, "s")).hasMessageContaining("replay of");
-            assertThat(context.createDurableConsumer(context.createTopic("old"), "s").receiveBody(String.class, TIMEOUT_MILLIS))
+            assertThatThrownBy(() -> context.createDurableConsumer(replayed, "s"))
+                    .hasMessageContaining("replay of");
+            assertThat(context.createDurableConsumer(context.createTopic("old"), "s")
+                            .receiveBody(String.class, TIMEOUT_MILLIS))
                     .isEqualTo("kept");
         }
     }

@@ -73,7 +73,10 @@ final class RecoveryOperations {
                                 texts(),
                                 "The application's queues. Without any names, those of the point. An application's point always adds its own.")
                         .add("topicEndpointNames", texts(), "The application's topic endpoints.")
-                        .add("withoutQueueNames", texts(), "Queues to leave out. They go on delivering, and their work is not redone.")
+                        .add(
+                                "withoutQueueNames",
+                                texts(),
+                                "Queues to leave out. They go on delivering, and their work is not redone.")
                         .required("restorePoint")));
         schemas.put("RedoRecovery", withOptions(Fields.of("Changes to the options with which the recovery began.")));
         schemas.put(

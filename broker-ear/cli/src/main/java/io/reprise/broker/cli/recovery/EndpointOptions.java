@@ -4,9 +4,9 @@ import io.reprise.broker.cli.endpoint.Endpoint;
 import io.reprise.broker.cli.terminal.SuggestedCommand;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
-import java.util.Map;
 
 /** The options that name an application's endpoints. */
 final class EndpointOptions {

@@ -186,7 +186,9 @@ public final class RecoverCommand implements Callable<Integer> {
             throw ExitCode.USAGE.failure("Restore point " + point
                     + " is for the whole VPN. Name the application's endpoints with --queue or --topic-endpoint.");
         }
-        List<Endpoint> rest = endpoints.stream().filter(endpoint -> !named.leavesOut(endpoint)).toList();
+        List<Endpoint> rest = endpoints.stream()
+                .filter(endpoint -> !named.leavesOut(endpoint))
+                .toList();
         if (rest.isEmpty()) {
             throw ExitCode.USAGE.failure(EndpointOptions.WITHOUT_QUEUE + " leaves no endpoint to recover.");
         }

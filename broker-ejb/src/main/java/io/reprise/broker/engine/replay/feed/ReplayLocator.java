@@ -7,7 +7,6 @@ import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.ReplayScope;
 import io.reprise.broker.engine.selector.Selector;
-import io.reprise.broker.model.spi.ReplayStartCheck;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
@@ -17,13 +16,14 @@ import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.selector.SelectorParser;
+import io.reprise.broker.model.spi.ReplayStartCheck;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 
 /**
  * Validates a replay request, and resolves it to a range of message ids. Thread-safe. May block on the database.
@@ -64,7 +64,8 @@ public record ReplayLocator(LogReader log, long originBits, InstantSource clock,
                     "it is temporary",
                     "a queue or a durable topic endpoint");
         }
-        ReplayStartCheck check = ReplayStartCheck.of(description, Optional.ofNullable(config).map(ReplayLogConfig::view));
+        ReplayStartCheck check =
+                ReplayStartCheck.of(description, Optional.ofNullable(config).map(ReplayLogConfig::view));
         requireRate(description, request.ratePerSecond());
         requireEndAfterStart(description, request);
         request.consumed().ifPresent(period -> requireValid(description, request, period));
@@ -83,8 +84,7 @@ public record ReplayLocator(LogReader log, long originBits, InstantSource clock,
                     scope,
                     byClient);
         }
-        long fromMsgId =
-                request.from() instanceof ReplayStart.FromTime from ? msgIdBefore(check, from.time()) : 0;
+        long fromMsgId = request.from() instanceof ReplayStart.FromTime from ? msgIdBefore(check, from.time()) : 0;
         return new ReplayPlan(
                 endpoint.id(),
                 replayId,

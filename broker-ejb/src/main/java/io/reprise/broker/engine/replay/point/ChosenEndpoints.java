@@ -40,8 +40,7 @@ public final class ChosenEndpoints {
     /** Returns the canonical names without some queues, of which a deleted one must be among the names. Throws if that leaves none. */
     public static EndpointNames without(VpnCore core, EndpointNames names, List<String> queueNames) {
         List<String> leftOut = queueNames.stream()
-                .map(name -> names.queues().contains(name)
-                                && core.directory().resolve(EndpointKind.QUEUE, name) == null
+                .map(name -> names.queues().contains(name) && core.directory().resolve(EndpointKind.QUEUE, name) == null
                         ? name
                         : core.endpoint(EndpointKind.QUEUE, name).name())
                 .toList();
@@ -55,7 +54,10 @@ public final class ChosenEndpoints {
 
     private static EndpointNames remove(EndpointNames names, List<String> queueNames) {
         return new EndpointNames(
-                names.queues().stream().filter(name -> !queueNames.contains(name)).toList(), names.topicEndpoints());
+                names.queues().stream()
+                        .filter(name -> !queueNames.contains(name))
+                        .toList(),
+                names.topicEndpoints());
     }
 
     static EndpointNames namesOf(List<EndpointConfig> chosen) {

@@ -140,9 +140,7 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
 
     private String describeWait(Optional<Consumption> head) {
         String obstacle = head.map(this::obstacle).orElseGet(this::obstacleOfAny);
-        return obstacle.isEmpty()
-                ? ""
-                : (obstacle + " " + new AwaitedReplies(core).describeHeldBy(recovery)).strip();
+        return obstacle.isEmpty() ? "" : (obstacle + " " + new AwaitedReplies(core).describeHeldBy(recovery)).strip();
     }
 
     /** Returns an empty text once all deliveries and their commits have ended. */

@@ -19,6 +19,7 @@ import io.reprise.broker.engine.replay.point.RestorePointCatalog;
 import io.reprise.broker.engine.replay.point.StoredPoint;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointSummary;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.replay.ConsumedPeriod;
@@ -41,7 +42,6 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
-import io.reprise.broker.model.endpoint.EndpointKind;
 
 /** Finds what a recovery must redo on each endpoint. Blocks on the database. */
 final class RecoveryPlanner {

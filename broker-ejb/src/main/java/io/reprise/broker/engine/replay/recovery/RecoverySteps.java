@@ -223,7 +223,8 @@ public final class RecoverySteps implements BackgroundTask {
     }
 
     private List<RecoveryRisk> risksAfterRedo(StoredRecovery recovery, List<RecoveryRisk> known) {
-        List<EndpointConfig> endpoints = endpointsOf(recovery).stream().map(EndpointDispatch::config).toList();
+        List<EndpointConfig> endpoints =
+                endpointsOf(recovery).stream().map(EndpointDispatch::config).toList();
         return new ApplicationRisks(
                         core, epoch.applications(NodeApplications.Request.LIST), endpoints, recovery.freshStart())
                 .afterRedo(RiskLists.join(new AwaitedReplies(core).missedIn(recovery), known), lostCommits(recovery));
@@ -289,14 +290,14 @@ public final class RecoverySteps implements BackgroundTask {
         ConfigurationDraft.commit(
                 core,
                 draft -> endpoints.stream()
-                                .map(EndpointDispatch::config)
-                                .filter(endpoint -> endpoint.settings().egressEnabled() != enabled)
-                                .forEach(endpoint -> new EndpointSteps(draft)
-                                        .change(
-                                                endpoint.kind(),
-                                                endpoint.name(),
-                                                endpoint.settings().with(EndpointAttributes.EGRESS_ENABLED, enabled),
-                                                endpoint.version(),
-                                                SettingSources.ADMINISTRATOR)));
+                        .map(EndpointDispatch::config)
+                        .filter(endpoint -> endpoint.settings().egressEnabled() != enabled)
+                        .forEach(endpoint -> new EndpointSteps(draft)
+                                .change(
+                                        endpoint.kind(),
+                                        endpoint.name(),
+                                        endpoint.settings().with(EndpointAttributes.EGRESS_ENABLED, enabled),
+                                        endpoint.version(),
+                                        SettingSources.ADMINISTRATOR)));
     }
 }

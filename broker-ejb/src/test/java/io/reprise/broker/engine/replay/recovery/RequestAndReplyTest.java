@@ -4,6 +4,7 @@ import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static io.reprise.broker.engine.fixture.TestApplications.bean;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.reprise.broker.engine.fixture.TestApplications;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
@@ -53,7 +54,8 @@ class RequestAndReplyTest extends RecoveryFixture {
     }
 
     private void sendRequest(String text, TopicName replyTo) {
-        Message request = Message.to(TopicName.of("r")).text(text).replyTo(replyTo).build();
+        Message request =
+                Message.to(TopicName.of("r")).text(text).replyTo(replyTo).build();
         broker.vpn().commit(WorkUnit.publishing(request)).orThrow();
     }
 
@@ -212,7 +214,8 @@ class RequestAndReplyTest extends RecoveryFixture {
         acknowledge(sample);
         soon().until(() -> points().pauseStatus(pause).drained());
 
-        assertThat(points().create(pointOfTheLab("next").of(WITHOUT_R).during(pause)).endpoints())
+        assertThat(points().create(pointOfTheLab("next").of(WITHOUT_R).during(pause))
+                        .endpoints())
                 .isEqualTo(EndpointNames.ofQueues("q"));
     }
 
@@ -222,7 +225,8 @@ class RequestAndReplyTest extends RecoveryFixture {
                 .hasMessageContaining("queue 'typo' does not exist");
         assertThatThrownBy(() -> recoveries().begin(request(EndpointNames.ALL.without(BOTH.queues()))))
                 .hasMessageContaining("No endpoint remains without q, r");
-        assertThatThrownBy(() -> points().create(RestorePointRequest.named("all").of(WITHOUT_R)))
+        assertThatThrownBy(
+                        () -> points().create(RestorePointRequest.named("all").of(WITHOUT_R)))
                 .hasMessageContaining("only of a recovery, or of an application's restore point");
         assertThat(recoveries().list()).isEmpty();
     }

@@ -1,22 +1,22 @@
 package io.reprise.broker.ra.jms.options;
 
-import io.reprise.broker.model.spi.ReplayStartCheck;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.replay.ReplayLocation;
-import io.reprise.broker.model.replay.ReplayRange;
-import io.reprise.broker.model.replay.ReplayRequest;
-import io.reprise.broker.model.spi.consumer.ConsumerFlow;
-import java.time.InstantSource;
-import java.util.Optional;
 import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.replay.ReplayLocation;
 import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.model.replay.ReplayLogStatus;
+import io.reprise.broker.model.replay.ReplayRange;
+import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.ReplayStartCheck;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.vpn.Caller;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
 
 /**
  * The replay that a consumer requests when it binds; see docs/replay.md. The {@code id} (1–200 characters) makes it run

@@ -177,7 +177,7 @@ public final class RecoveryResource extends EngineResource {
                         POINT,
                         EndpointNameFields.QUEUES,
                         EndpointNameFields.TOPIC_ENDPOINTS,
-EndpointNameFields.WITHOUT_QUEUES,
+                        EndpointNameFields.WITHOUT_QUEUES,
                         DROP_SENDS,
                         PARALLEL,
                         ACCEPT_GAP,

@@ -165,7 +165,11 @@ public final class RestorePointResource extends EngineResource {
         JsonFields fields = JsonFields.ofBody(
                 call.semp().uri(),
                 json,
-                Set.of(APPLICATIONS, EndpointNameFields.QUEUES, EndpointNameFields.TOPIC_ENDPOINTS, EndpointNameFields.WITHOUT_QUEUES));
+                Set.of(
+                        APPLICATIONS,
+                        EndpointNameFields.QUEUES,
+                        EndpointNameFields.TOPIC_ENDPOINTS,
+                        EndpointNameFields.WITHOUT_QUEUES));
         List<String> applications = fields.texts(APPLICATIONS);
         EndpointNames others = EndpointNameFields.readWithExceptions(fields);
         fields.problems().throwIfAny();

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.Optional;
 
 /**
  * The steps of {@link TestBroker#rehearseRecovery} after the backup and the traffic.
@@ -38,8 +38,9 @@ record Rehearsal(BrokerDriver driver, RestorableDatabase database, List<String> 
         findings.addAll(0, TableRows.differences(original, TableRows.readAll(database), this::isIgnored));
         if (!findings.isEmpty()) {
             throw new AssertionError(
-                    "The recovery did not reproduce the original work:\n  " + String.join("\n  ", findings)
-                            + "\n" + requests.map(warning -> warning + "\nIf that is not the cause: ").orElse("") + USUAL_CAUSES);
+                    "The recovery did not reproduce the original work:\n  " + String.join("\n  ", findings) + "\n"
+                            + requests.map(warning -> warning + "\nIf that is not the cause: ")
+                                    .orElse("") + USUAL_CAUSES);
         }
     }
 

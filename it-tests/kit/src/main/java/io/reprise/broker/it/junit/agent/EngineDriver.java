@@ -23,6 +23,7 @@ import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.Recoveries;
 import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.RecoveryRequest;
+import io.reprise.broker.model.replay.RecoveryRisk;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RecoveryStatus;
 import io.reprise.broker.model.replay.ReplayRequest;
@@ -49,11 +50,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import io.reprise.broker.model.replay.RecoveryRisk;
-import java.util.concurrent.atomic.AtomicReference;
 
 /** Carries out a test's calls on a broker in this JVM, which must be in test mode. Thread-safe. */
 public final class EngineDriver implements BrokerDriver {
