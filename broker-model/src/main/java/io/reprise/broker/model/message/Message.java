@@ -238,16 +238,21 @@ public record Message(
     }
 
     public Message withDeliveryTimeMillis(long millis) {
-        return copyWith(deliveryMode, millis, dmqEligible, properties, publisher, body, largeBody);
+        return copyWith(deliveryMode, millis, dmqEligible, retained, properties, publisher, body, largeBody);
     }
 
     /** Returns a copy with other user properties. The map is not copied. */
     public Message withProperties(Map<String, Object> values) {
-        return copyWith(deliveryMode, deliveryTimeMillis, dmqEligible, values, publisher, body, largeBody);
+        return copyWith(deliveryMode, deliveryTimeMillis, dmqEligible, retained, values, publisher, body, largeBody);
+    }
+
+    /** Returns a copy that does not become its topic's snapshot. */
+    public Message withoutRetention() {
+        return copyWith(deliveryMode, deliveryTimeMillis, dmqEligible, false, properties, publisher, body, largeBody);
     }
 
     Message withoutDmqEligibility() {
-        return copyWith(deliveryMode, deliveryTimeMillis, false, properties, publisher, body, largeBody);
+        return copyWith(deliveryMode, deliveryTimeMillis, false, retained, properties, publisher, body, largeBody);
     }
 
     public Message withDeliveryMode(DeliveryMode mode) {
@@ -267,13 +272,14 @@ public record Message(
 
     private Message copyWith(
             DeliveryMode mode, @Nullable PublisherStamp stamp, byte[] bytes, @Nullable LargeBody chunks) {
-        return copyWith(mode, deliveryTimeMillis, dmqEligible, properties, stamp, bytes, chunks);
+        return copyWith(mode, deliveryTimeMillis, dmqEligible, retained, properties, stamp, bytes, chunks);
     }
 
     private Message copyWith(
             DeliveryMode mode,
             long dueMillis,
             boolean eligible,
+            boolean retain,
             Map<String, Object> values,
             @Nullable PublisherStamp stamp,
             byte[] bytes,
@@ -285,7 +291,7 @@ public record Message(
                 ttlMillis,
                 dueMillis,
                 eligible,
-                retained,
+                retain,
                 messageId,
                 senderTimestampMillis,
                 correlationId,

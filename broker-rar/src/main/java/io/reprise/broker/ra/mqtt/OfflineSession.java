@@ -4,6 +4,8 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.session.SessionChange;
 import io.reprise.broker.model.spi.VpnSpi;
@@ -61,8 +63,7 @@ record OfflineSession(SessionStore store, SessionQueues queues) {
                     .open(Caller.client(store.id().vpn(), owner))
                     .named(store.id().clientId());
             if (will.message().deliveryMode().isGuaranteed()) {
-                vpn.commit(store.fenced(WorkUnit.publishing(will.message()).change(removal)))
-                        .orThrow();
+                publishGuaranteed(will.message(), removal, vpn);
             } else {
                 store.commit(removal);
                 vpn.live().publish(will.message());
@@ -75,6 +76,19 @@ record OfflineSession(SessionStore store, SessionQueues queues) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "The will of " + store.id() + " was refused: " + e.code().slug());
+        }
+    }
+
+    /** Nobody can send a will again. One that has no room as a snapshot is therefore only delivered, and the outdated snapshot is deleted. */
+    private void publishGuaranteed(Message will, SessionChange removal, VpnSpi vpn) {
+        CommitOutcome outcome = vpn.commit(store.fenced(WorkUnit.publishing(will).change(removal)));
+        if (will.retained()
+                && outcome instanceof CommitOutcome.Rejected rejected
+                && rejected.code() == ErrorCode.VPN_QUOTA_EXCEEDED) {
+            vpn.live().deleteSnapshot(will.topic());
+            publishGuaranteed(will.withoutRetention(), removal, vpn);
+        } else {
+            outcome.orThrow();
         }
     }
 

@@ -5,6 +5,7 @@ import static io.reprise.broker.model.testing.MqttPeer.DUP;
 import static io.reprise.broker.model.testing.MqttPeer.PERSISTENT;
 import static io.reprise.broker.model.testing.MqttPeer.PUBREC;
 import static io.reprise.broker.model.testing.MqttPeer.PUBREL;
+import static io.reprise.broker.model.testing.MqttPeer.RETAIN;
 import static io.reprise.broker.model.testing.MqttPeer.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,6 +17,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.testing.MqttPeer;
 import io.reprise.broker.model.testing.MqttPeer.Packet;
+import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -26,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class MqttSessionTest extends MqttFixture {
     private static final int WILL_AT_QOS_1 = 0x0C;
+    private static final int WILL_RETAINED = 0x20;
 
     private MqttPeer withWill(String clientId, String properties, String willProperties) throws IOException {
         MqttPeer peer = open(5);
@@ -221,6 +224,28 @@ class MqttSessionTest extends MqttFixture {
 
         assertThat(watcher.receive(4))
                 .containsExactlyInAnyOrder("will q1 lost", "will q1 asked", "will q1 invalid", "will q1 taken");
+    }
+
+    @Test
+    void aRetainedWillBeyondTheQuotaForSnapshotsIsDeliveredAndRemovesTheOldValue() throws IOException {
+        MqttPeer device = open(5);
+        device.connect(
+                "device",
+                "ann",
+                "secret",
+                WILL_AT_QOS_1 | WILL_RETAINED,
+                "",
+                device.properties("") + text("will") + text("offline"));
+        MqttPeer watcher = watchingWills();
+        device.publish("will", 1, RETAIN, "", "online");
+        device.publish("filler", 1, RETAIN, "", "x".repeat(1_000_000));
+        assertThat(watcher.receive().payload()).isEqualTo("online");
+        define("'maxSnapshotUsage':1");
+
+        device.close();
+
+        assertThat(watcher.receive().payload()).isEqualTo("offline");
+        assertThat(engine.vpn().live().snapshot(TopicName.of("will"))).isEmpty();
     }
 
     @Test
