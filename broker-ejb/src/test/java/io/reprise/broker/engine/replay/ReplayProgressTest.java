@@ -26,9 +26,11 @@ import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayEnd;
+import io.reprise.broker.model.replay.ReplayFailure;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
+import io.reprise.broker.model.replay.ReplayStatus;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -268,6 +270,24 @@ class ReplayProgressTest {
         advanceClock(Duration.ofSeconds(1));
 
         assertThat(state()).isEqualTo(ReplayState.FAILED);
+    }
+
+    @Test
+    void aReplayWithoutAConsumerFailsWhenTheLogIsTrimmedPastIt() {
+        log(1_500, n -> numbered(n).bytes(new byte[1_000]));
+        ReplayLogSettings log =
+                broker.administration.replayLogView().orElseThrow().settings();
+        broker.administration.changeReplayLog(ReplayLogs.NAME, log.with(ReplayLogAttributes.MAX_SPOOL_USAGE, 3L), -1);
+        start(0);
+        broker.awaitIdle();
+        assertThat(state()).isEqualTo(ReplayState.ACTIVE);
+
+        broker.publish("other", "x".repeat(2_500_000)).orThrow();
+        advanceClock(Duration.ofSeconds(1));
+
+        assertThat(broker.administration.replays().status(EndpointKind.QUEUE, "q"))
+                .returns(ReplayState.FAILED, ReplayStatus::state)
+                .returns(ReplayFailure.MESSAGE_UNAVAILABLE, ReplayStatus::lastFailure);
     }
 
     @Test

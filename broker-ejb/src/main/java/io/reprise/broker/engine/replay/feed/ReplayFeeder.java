@@ -141,6 +141,9 @@ final class ReplayFeeder {
             core.replays().advanced(endpointId);
             return false;
         }
+        if (replay.isOvertakenBy(feederState.trimmedThroughMsgId())) {
+            return failAsUnavailable(replay);
+        }
         if (replay.scope().redo() != null && redoSource == null) {
             return openRedo(replay, dispatch);
         }
@@ -181,7 +184,7 @@ final class ReplayFeeder {
             selected = select(replay, dispatch.config());
         }
         if (selected == null) {
-            return failForLackOfRecord(replay);
+            return failAsUnavailable(replay);
         }
         return feed(
                 replay,
@@ -192,7 +195,7 @@ final class ReplayFeeder {
         return core.summary().lastMsgId() == lastMsgIdAtStart ? ReplayBatch.MAX_MESSAGES : MAX_MESSAGES_BESIDE_SENDERS;
     }
 
-    private boolean failForLackOfRecord(EndpointReplay replay) {
+    private boolean failAsUnavailable(EndpointReplay replay) {
         new ReplayDecider(core)
                 .end(endpointId, replay.generation(), ReplayFailure.MESSAGE_UNAVAILABLE)
                 .await();
@@ -206,7 +209,7 @@ final class ReplayFeeder {
                         Objects.requireNonNull(replay.scope().consumed()),
                         replay.scope().rollForward());
         if (acks == null) {
-            return failForLackOfRecord(replay);
+            return failAsUnavailable(replay);
         }
         Selected current = select(replay, dispatch.config(), msgId -> true);
         redoSource = new RedoSource(
