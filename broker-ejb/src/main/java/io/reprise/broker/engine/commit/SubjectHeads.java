@@ -9,6 +9,7 @@ import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -23,6 +24,8 @@ public final class SubjectHeads {
      * Limits the subjects without a snapshot, because publishers that put ids into topics create an unbounded number.
      */
     private static final int MAX_WITHOUT_SNAPSHOT = 200_000;
+
+    private static final int MAX_FORGOTTEN_AT_ONCE = 1_000;
 
     final DelayedQuota delayed = new DelayedQuota();
 
@@ -99,9 +102,7 @@ public final class SubjectHeads {
         }
         nameLengths += (size() - before) * subject.length();
         if (withoutSnapshot.size() > MAX_WITHOUT_SNAPSHOT) {
-            String oldest = withoutSnapshot.keySet().iterator().next();
-            withoutSnapshot.remove(oldest);
-            nameLengths -= oldest.length();
+            forget(withoutSnapshot.keySet().iterator().next());
         }
     }
 
@@ -109,11 +110,36 @@ public final class SubjectHeads {
         return withSnapshot.size() + withoutSnapshot.size();
     }
 
-    /** Returns the heap that the subjects take here and for live subscribers. A deleted snapshot stops counting at once. */
+    /** Returns the heap of the snapshots, here and for live subscribers, and of the delayed messages. A deleted snapshot stops counting at once. */
     long heapBytes(VpnState state) {
         long snapshots = state.snapshots().messages() - delayed.messages();
-        return HeapCosts.ofSubjects(
-                snapshots + withoutSnapshot.size(), nameLengths / Math.max(1, size()), delayed.messages());
+        return HeapCosts.ofSubjects(snapshots, averageNameLength(), delayed.messages());
+    }
+
+    /** Returns the heap of the subjects without a snapshot. */
+    long forgettableHeapBytes() {
+        return HeapCosts.ofSubjects(withoutSnapshot.size(), averageNameLength(), 0);
+    }
+
+    private long averageNameLength() {
+        return nameLengths / Math.max(1, size());
+    }
+
+    record Forgotten(List<String> subjects, long heapBytes) {}
+
+    /** Evicts up to a page of the least recently used subjects without a snapshot, until this much heap is free. */
+    Forgotten forgetOldest(long heapBytes) {
+        long bytesEach = HeapCosts.ofSubjects(1, averageNameLength(), 0);
+        List<String> oldest = withoutSnapshot.keySet().stream()
+                .limit(Math.min(MAX_FORGOTTEN_AT_ONCE, heapBytes / bytesEach + 1))
+                .toList();
+        oldest.forEach(this::forget);
+        return new Forgotten(oldest, oldest.size() * bytesEach);
+    }
+
+    private void forget(String subject) {
+        withoutSnapshot.remove(subject);
+        nameLengths -= subject.length();
     }
 
     /** Updates the subjects from a log entry (commit) that has been stored. */

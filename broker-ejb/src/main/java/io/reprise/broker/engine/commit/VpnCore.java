@@ -15,6 +15,7 @@ import io.reprise.broker.engine.live.LiveFeed;
 import io.reprise.broker.engine.log.Effect.Quiesced;
 import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.engine.room.BacklogMemory;
+import io.reprise.broker.engine.room.ConsumerProgress;
 import io.reprise.broker.engine.room.Room;
 import io.reprise.broker.engine.room.VpnUsage;
 import io.reprise.broker.engine.state.EntryIndex;
@@ -120,7 +121,7 @@ public final class VpnCore {
                 maxFailurePause));
         directory.all().forEach(endpoint -> dispatch.load(endpoint, state.endpoint(endpoint.id()), state));
         this.overflow = new OverflowControl(dispatch);
-        this.room = new Room(new VpnUsage(state, directory, backlogMemory, () -> heads.heapBytes(state)), directory);
+        this.room = new Room(new VpnUsage(state, directory, backlogMemory, () -> heads.heapBytes(state), heads::forgettableHeapBytes), directory, this::progressOf);
         this.logQuota = new ReplayLogQuota(state, directory);
         this.parked = new ParkedPublishes(
                 logQuota, intake, counters, listener, settings.replayLogWait().toNanos(), settings.intakeKib() * 1024L);
@@ -134,6 +135,11 @@ public final class VpnCore {
                 logQuota,
                 parked,
                 room.usage());
+    }
+
+    private ConsumerProgress progressOf(long endpointId) {
+        EndpointDispatch endpoint = dispatch.endpoint(endpointId);
+        return endpoint == null ? ConsumerProgress.NONE : endpoint.progress();
     }
 
     /** Runs the committer on the calling thread until {@link #close} or a fatal error, and returns why it stopped. */
@@ -362,6 +368,13 @@ public final class VpnCore {
             heads.forgetOlderThan(millis, vpn);
             return true;
         });
+    }
+
+    /** Forgets a page of the topics with no retained message, oldest first, with their recent messages. Returns the heap freed. */
+    public long forgetOldestSubjects(long heapBytes) {
+        SubjectHeads.Forgotten forgotten = callOnCommitter(vpn -> heads.forgetOldest(heapBytes));
+        live.evictHistory(forgotten.subjects());
+        return forgotten.heapBytes();
     }
 
     /** Returns the hook through which delivery wakes the tasks that add replayed messages to endpoints. */

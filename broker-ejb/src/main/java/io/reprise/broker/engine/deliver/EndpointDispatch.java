@@ -14,6 +14,7 @@ import io.reprise.broker.engine.log.HistoryNote;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
+import io.reprise.broker.engine.room.ConsumerProgress;
 import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.engine.traffic.Traffic;
 import io.reprise.broker.model.endpoint.EndpointName;
@@ -160,6 +161,15 @@ public final class EndpointDispatch {
                             .flatMap(flow -> flow.sessions().stream())
                             .anyMatch(session -> monitor.mayTake(session)
                                     && !monitor.messages().hasAnyFor(session));
+        }
+    }
+
+    public ConsumerProgress progress() {
+        synchronized (monitor) {
+            WaitingSessions waiting = monitor.waiting();
+            // A session that has been waiting since before the last expiry does not ask again.
+            waiting.caughtUp = waiting.caughtUp || (!waiting.isEmpty() && hasStarvedConsumer());
+            return monitor.messages().undeliverable().progress(waiting.caughtUp);
         }
     }
 

@@ -54,6 +54,15 @@ public final class RemovalReservations {
         }
     }
 
+    /** Like {@link #reserveIfCurrent}, for a message that has expired before a consumer reached it. */
+    public boolean reserveExpired(AckRef ref) {
+        synchronized (monitor) {
+            boolean reserved = reserveIfCurrent(ref);
+            monitor.waiting().caughtUp &= !reserved;
+            return reserved;
+        }
+    }
+
     /** Reserves a message for an administrator, even if it is held as corrupt. */
     public boolean reserveEvenIfCorrupt(long msgId) {
         synchronized (monitor) {

@@ -54,7 +54,8 @@ final class SessionDispatcher {
             if (session.takesTurns()) {
                 monitor.turns().join(session);
             }
-            msgId = monitor.mayTake(session) && session.flow().scan() == null
+            boolean mayTake = monitor.mayTake(session) && session.flow().scan() == null;
+            msgId = mayTake
                     ? monitor.messages()
                             .claimNext(
                                     session,
@@ -62,6 +63,7 @@ final class SessionDispatcher {
                                     prefetch(session),
                                     monitor.waiting().idleCount())
                     : FreeMessages.NONE;
+            monitor.waiting().caughtUp |= mayTake && msgId == FreeMessages.NONE;
             if (msgId != FreeMessages.NONE && msgId != MessageStateTable.SEARCHING) {
                 monitor.waiting().served(session);
                 if (!monitor.turns().isEmpty()) {
@@ -99,9 +101,12 @@ final class SessionDispatcher {
     SelectorScan.@Nullable Step peek(EngineSession session, SelectorScan scan) {
         synchronized (monitor) {
             monitor.waiting().clearSignal(session);
-            return monitor.mayTake(session)
-                    ? monitor.messages().peek(session, scan, monitor.retryTurn(session.flow()))
-                    : null;
+            if (!monitor.mayTake(session)) {
+                return null;
+            }
+            SelectorScan.Step step = monitor.messages().peek(session, scan, monitor.retryTurn(session.flow()));
+            monitor.waiting().caughtUp |= step == null;
+            return step;
         }
     }
 

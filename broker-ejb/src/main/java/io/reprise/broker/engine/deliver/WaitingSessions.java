@@ -19,6 +19,9 @@ final class WaitingSessions {
 
     private long lastPosition;
 
+    /** See {@link ConsumerProgress#caughtUp}. */
+    boolean caughtUp;
+
     /** One session's position among the waiting ones. */
     static final class Place {
         private long position;

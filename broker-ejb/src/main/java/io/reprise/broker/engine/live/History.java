@@ -162,7 +162,8 @@ final class History {
         longest = Math.max(longest, Math.min(subject.historySize(), limits.maxPerSubject()));
     }
 
-    private void evict(Subject subject) {
+    /** Evicts a subject's oldest message. */
+    void evict(Subject subject) {
         removeFirst(subject);
         counters.evicted.increment();
     }

@@ -29,6 +29,8 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.work.Uninterruptibly;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -450,6 +452,12 @@ public final class LiveEngine implements LiveFeed {
                                     .messages()
                             > 0;
         }
+    }
+
+    @Override
+    public void evictHistory(List<String> topics) {
+        Deque<String> remaining = new ArrayDeque<>(topics);
+        inBatches(() -> state.subjects().evictHistory(remaining));
     }
 
     /** Repeats a step while it returns true, and lets other events in between. */

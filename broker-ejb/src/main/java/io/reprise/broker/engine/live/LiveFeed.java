@@ -4,6 +4,7 @@ import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.HistoryChanges;
 import io.reprise.broker.model.message.Message;
+import java.util.List;
 
 /** Receives the recovered and newly committed messages for live subscribers (topic subscribers without a queue). */
 public interface LiveFeed {
@@ -58,6 +59,9 @@ public interface LiveFeed {
      * any thread.
      */
     long retainFromMsgId();
+
+    /** Evicts the recent messages of these topics. Must not be called on the committer thread. */
+    default void evictHistory(List<String> topics) {}
 
     /**
      * Returns how the history changed since the last call, including all entries committed so far. Must not be called

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.live;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.HistoryChanges;
 import io.reprise.broker.model.live.SubjectPosition;
+import java.util.Deque;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -236,6 +237,19 @@ final class Subjects {
         hasMore |= snapshots.expire(limits, nowMillis, this::afterRemoval);
         hasMore |= snapshots.enforceLimits(limits);
         return hasMore;
+    }
+
+    /** Evicts a batch of the messages of these topics, and removes each finished topic from them. Returns whether any remains. */
+    boolean evictHistory(Deque<String> topics) {
+        for (int i = 0; i < EVICTION_BATCH && !topics.isEmpty(); i++) {
+            Subject subject = find(topics.getFirst());
+            if (subject == null || subject.historySize() == 0) {
+                topics.removeFirst();
+            } else {
+                history.evict(subject);
+            }
+        }
+        return !topics.isEmpty();
     }
 
     private void evicted(String topic, long msgId, boolean isNewest) {

@@ -15,7 +15,7 @@ import java.util.List;
 
 /**
  * Deletes expired snapshots (retained messages), and forgets subjects (topics) that have neither a snapshot nor recent
- * messages. Readers never see an expired snapshot, even before it is deleted. Ids increase with time, so the sweep
+ * messages, or that have no snapshot while the heap is at its limit. Readers never see an expired snapshot, even before it is deleted. Ids increase with time, so the sweep
  * starts at the lowest id. Runs must not overlap.
  */
 public final class SnapshotSweeper implements BackgroundTask {
@@ -47,9 +47,18 @@ public final class SnapshotSweeper implements BackgroundTask {
                             MIN_SUBJECT_RETENTION_MILLIS,
                             settings.cacheExpireTime().toMillis()));
         }
+        forgetSubjectsBeyondTheLimit();
         boolean more = !settings.snapshotExpireTime().isZero();
         while (more) {
             more = sweep(nowMillis - settings.snapshotExpireTime().toMillis());
+        }
+    }
+
+    private void forgetSubjectsBeyondTheLimit() {
+        long excessBytes = core.room().usage().excessSubjectBytes();
+        while (excessBytes > 0) {
+            long freedBytes = core.forgetOldestSubjects(excessBytes);
+            excessBytes = freedBytes == 0 ? 0 : excessBytes - freedBytes;
         }
     }
 

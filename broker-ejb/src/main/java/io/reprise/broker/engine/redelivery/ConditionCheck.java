@@ -10,6 +10,7 @@ import io.reprise.broker.engine.deliver.statistics.DispatchMetrics;
 import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.object.ObjectDirectory;
 import io.reprise.broker.engine.state.EndpointSummary;
+import io.reprise.broker.engine.state.Holdings;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
@@ -50,6 +51,7 @@ public final class ConditionCheck {
     private final EffectiveSettings.Limit limit;
     private final long waiting;
     private final long staged;
+    private final long behindReplay;
     private final IngressCheck ingress;
     private final Optional<String> leftovers;
 
@@ -62,7 +64,9 @@ public final class ConditionCheck {
         this.trouble = endpoint.trouble();
         this.limit = EffectiveSettings.deliveryLimit(endpoint);
         this.waiting = metrics.waiting(stored.messages());
-        this.staged = core.holdings(endpoint.config()).staged();
+        Holdings holdings = core.holdings(endpoint.config());
+        this.staged = holdings.staged();
+        this.behindReplay = holdings.behindReplay();
         this.ingress = new IngressCheck(core, endpoint, stored, metrics.counters());
         this.leftovers = LeftoverSubscriptions.describe(core.store().vpn(), endpoint.config(), trouble.namedFilters());
     }
@@ -303,11 +307,19 @@ public final class ConditionCheck {
                         metrics.held() > 0,
                         EndpointCondition.DEAD_LETTERS,
                         count(metrics.held(), "message is", "messages are")
-                                + " held: corrupt, or refused by the dead message queue.")
+                                + " held: "
+                                + core.room()
+                                        .explainHeldExpired(endpoint.config())
+                                        .orElse("corrupt, or refused by the dead message queue")
+                                + ".")
                 .or(() -> when(
-                        isDeadMessageQueue() && waiting > 0 && metrics.flows() == 0,
+                        isDeadMessageQueue() && waiting + behindReplay > 0 && metrics.flows() == 0,
                         EndpointCondition.DEAD_LETTERS,
-                        count(waiting, "dead letter waits", "dead letters wait") + " to be retried or deleted."));
+                        count(waiting, "dead letter waits", "dead letters wait") + " to be retried or deleted." + describeBehindReplay()));
+    }
+
+    private String describeBehindReplay() {
+        return behindReplay == 0 ? "" : " " + count(behindReplay, "more waits", "more wait") + " behind a replay.";
     }
 
     private boolean isDeadMessageQueue() {
@@ -340,7 +352,7 @@ public final class ConditionCheck {
         }
         String backlog = count(waiting, "message waits", "messages wait");
         return metrics.flows() == 0
-                ? Optional.of(health(EndpointCondition.NO_CONSUMER, backlog + ", and " + absentConsumer() + ".", 0))
+                ? Optional.of(health(EndpointCondition.NO_CONSUMER, backlog + ", and " + absentConsumer() + "." + describeBehindReplay(), 0))
                 : when(
                         trouble.selectsNothing() && metrics.inFlight() == 0,
                         EndpointCondition.NO_SELECTOR_MATCH,

@@ -79,11 +79,11 @@ final class DeadLetters {
         if (target == null
                 || target.id() == source.id()
                 || tryAdmit(target, slot.sizeBytes(), true, draft) != null
+                || maxMessages(source, target, reason) <= Math.max(0, draft.added(target.id()).messages)
                 || slot.sizeBytes()
                         > shareBytes(
                                 source,
                                 target,
-                                reason,
                                 draft.added(target.id()).bytes,
                                 draft.added(source.id()).deadLetterBytes)) {
             recordDisposal(source, reason, Traffic.Disposal.MOVE_FAILED);
@@ -190,24 +190,25 @@ final class DeadLetters {
     DeadLetterCapacity estimateCapacity(EndpointConfig source, DeathReason reason) {
         EndpointConfig target = targetOf(source, reason);
         if (shouldDelete(source, reason, target, true)) {
-            return new DeadLetterCapacity(Long.MAX_VALUE, Long.MAX_VALUE, true);
+            return new DeadLetterCapacity(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, true);
         }
         boolean deletesIneligible = shouldDelete(source, reason, target, false);
         return target == null || target.id() == source.id()
-                ? new DeadLetterCapacity(-1, 0, deletesIneligible)
+                ? new DeadLetterCapacity(-1, 0, 0, deletesIneligible)
                 : new DeadLetterCapacity(
-                        Math.min(freeBytes(target), shareBytes(source, target, reason, 0, 0)),
+                        Math.min(freeBytes(target), shareBytes(source, target, 0, 0)),
+                        maxMessages(source, target, reason),
                         target.settings().maxDeadLetterBytes(),
                         deletesIneligible);
     }
 
+    /** Only expiry is limited by the heap, because a whole backlog can expire without a send to refuse. */
+    private long maxMessages(EndpointConfig source, EndpointConfig target, DeathReason reason) {
+        return isExpiry(reason) ? room.maxExpiredMessages(source.id(), target) : Long.MAX_VALUE;
+    }
+
     /** Returns the size of the largest dead letter that leaves room for other endpoints, given what the entry being built adds. */
-    private long shareBytes(
-            EndpointConfig source, EndpointConfig target, DeathReason reason, long addedToTarget, long addedBySource) {
-        // A dead letter takes more heap than a held message, and a whole backlog can expire without a send to refuse.
-        if (isExpiry(reason) && room.checkHeap(source.id()) != null) {
-            return -1;
-        }
+    private long shareBytes(EndpointConfig source, EndpointConfig target, long addedToTarget, long addedBySource) {
         EndpointDispatch queue = dispatch.endpoint(target.id());
         return queue == null || ignoresQuota(queue) || discardsOldest(queue)
                 ? Long.MAX_VALUE

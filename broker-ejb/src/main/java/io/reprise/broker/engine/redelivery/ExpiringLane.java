@@ -210,7 +210,7 @@ final class ExpiringLane {
     private void remove(Map<AckRef, MessageSlot> expired) {
         List<MessageSlot> reserved = new ArrayList<>();
         expired.forEach((refBeforeRead, slot) -> {
-            if (dispatch.reservations().reserveIfCurrent(refBeforeRead)) {
+            if (dispatch.reservations().reserveExpired(refBeforeRead)) {
                 reserved.add(slot);
             } else if (unavailable.size() < PAGE_SIZE) {
                 unavailable.add(slot.msgId());

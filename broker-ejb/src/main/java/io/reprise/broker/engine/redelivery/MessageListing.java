@@ -155,7 +155,11 @@ record MessageListing(
                 endpoint.expirationMillis(dispatch.placement(slot).expirationMillis());
         boolean expired =
                 expirationMillis != 0 && expirationMillis <= core.clock().millis();
-        return "dead, and " + deadMessageQueue(expired ? DeathReason.TTL : DeathReason.REDELIVERY);
+        return "dead, and "
+                + core.room()
+                        .explainHeldExpired(endpoint)
+                        .filter(reason -> expired)
+                        .orElseGet(() -> deadMessageQueue(expired ? DeathReason.TTL : DeathReason.REDELIVERY));
     }
 
     private String deadMessageQueue(DeathReason reason) {

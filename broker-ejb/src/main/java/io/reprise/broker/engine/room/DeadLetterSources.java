@@ -113,6 +113,11 @@ public final class DeadLetterSources {
                 .reduce(Footprint.NONE, Footprint::plus);
     }
 
+    /** Returns the ids of the queues that hold dead letters, in order. */
+    synchronized List<Long> queueIds() {
+        return queues.keySet().stream().sorted().toList();
+    }
+
     synchronized long bytesFrom(long sourceId, long queueId) {
         long bytes = 0;
         for (Letters letters : backlogsOf(queueId).values()) {

@@ -24,6 +24,11 @@ public record Reserve(long quotaBytes, long percent) {
         return quotaBytes - quotaBytes * percent / 100;
     }
 
+    /** Returns the usage at which the margin ends; see {@link Room}. */
+    long marginEndBytes() {
+        return (unreservedBytes() + quotaBytes) / 2;
+    }
+
     /** Returns the size of the largest message that the reserve lets an endpoint add. The caller checks the quota itself. */
     long maxMessageBytes(long usedBytes, long heldBytes) {
         boolean holdsLittle = heldBytes * FREE_PER_HELD <= Math.max(0, quotaBytes - usedBytes);

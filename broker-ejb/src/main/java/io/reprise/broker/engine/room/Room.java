@@ -1,18 +1,46 @@
 package io.reprise.broker.engine.room;
 
-import io.reprise.broker.engine.configuration.EngineKeys;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.spi.memory.SharedRoom;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the endpoints that hold much out of the room that the others need: the {@link Reserve} of the VPN and of each dead message queue, and the
  * heap beyond the {@link BacklogMemory}. The committer decides with it. For any other thread, the answers are estimates.
+ *
+ * <p>A limit must not stop a consumer that runs. Each limit therefore has a <em>margin</em> beyond it: half of the reserve, or a fifth more heap.
+ *
+ * <ul>
+ *   <li>Within the margin, an endpoint whose consumer has caught up is judged by its waiting messages alone. Its consumer cannot remove its dead
+ *       letters and held messages.
+ *   <li>A transaction that adds nothing overall may add to a large endpoint. That endpoint could then grow for ever through a small one, so beyond
+ *       the margin the small one is refused too.
+ * </ul>
  */
-public record Room(VpnUsage usage, EndpointDirectory directory) {
+public record Room(VpnUsage usage, EndpointDirectory directory, LongFunction<ConsumerProgress> progress) {
+    /** Expiry stops early, so that it does not cause refusals by itself. */
+    private static final int EXPIRY_END_PERCENT = 90;
+
+    private static final int MARGIN_END_PERCENT = 120;
+
+    /** A message can take more heap than the one that it replaces. The default limit leaves as much again unclaimed. */
+    private static final int PASSING_ON_END_PERCENT = 200;
+
+    /** Returns why an endpoint that takes this much may not grow, or null. */
+    private interface Rule {
+        @Nullable
+        String check(long endpointId, Footprint held);
+    }
+
+    public Remedies remedies() {
+        return new Remedies(usage, directory, progress);
+    }
     public Reserve vpnReserve() {
         VpnSettings settings = directory.vpn().settings();
         return new Reserve(settings.maxSpoolBytes(), settings.spoolReservePercent());
@@ -49,27 +77,15 @@ public record Room(VpnUsage usage, EndpointDirectory directory) {
         if (!reserve.exists() || usedBytes + sizeBytes <= reserve.unreservedBytes()) {
             return null;
         }
-        long heldBytes = usage.of(endpointId).sizeBytes() + addedToEndpoint;
-        return sizeBytes <= reserve.maxMessageBytes(usedBytes, heldBytes)
-                ? null
-                : "it holds " + heldBytes + " B with its dead letters, and the rest of the VPN's maxMsgSpoolUsage="
-                        + reserve.quotaBytes() + " B is kept for endpoints that hold little ("
-                        + VpnAttributes.SPOOL_RESERVE_PERCENT.name() + "=" + reserve.percent() + ")" + nameLargest();
-    }
-
-    /** Returns a clause that names the endpoint that takes most of the VPN's quota; empty if all are empty. */
-    public String nameLargest() {
-        return name(usage.largestInQuota());
-    }
-
-    /** Like {@link #nameLargest}, for the endpoint whose dead letters take most of a queue. */
-    public String nameLargestSourceOf(EndpointConfig queue) {
-        return name(usage.largestSourceOf(queue.id()));
-    }
-
-    private static String name(Optional<VpnUsage.Holder> largest) {
-        return largest.map(holder -> "; " + holder.label() + " takes the most, " + holder.bytes() + " B")
-                .orElse("");
+        String refusal = judge(endpointId, usedBytes + sizeBytes <= reserve.marginEndBytes(), (id, held) -> {
+            long heldBytes = held.sizeBytes() + (id == endpointId ? addedToEndpoint : 0);
+            return sizeBytes <= reserve.maxMessageBytes(usedBytes, heldBytes)
+                    ? null
+                    : "it holds " + heldBytes + " B with its dead letters, and the rest of the VPN's maxMsgSpoolUsage="
+                            + reserve.quotaBytes() + " B " + SharedRoom.RESERVED + " ("
+                            + VpnAttributes.SPOOL_RESERVE_PERCENT.name() + "=" + reserve.percent() + ")";
+        });
+        return refusal == null ? null : refusal + remedies().forQuota();
     }
 
     /** Returns why an endpoint, or the pseudo endpoint of the snapshots, may not take more heap, or null. */
@@ -78,12 +94,72 @@ public record Room(VpnUsage usage, EndpointDirectory directory) {
         if (!memory.isFull()) {
             return null;
         }
-        long heldBytes = usage.heapBytes(usage.of(endpointId));
-        return memory.isLarge(heldBytes)
-                ? "it takes " + heldBytes + " B of heap, and the server's stored messages have used up "
-                        + EngineKeys.BACKLOG_MEMORY.name() + "=" + memory.limitBytes()
-                        + " B; consume or delete messages, or give the server more heap"
-                : null;
+        String refusal = judge(
+                endpointId,
+                !memory.isFullerThan(MARGIN_END_PERCENT),
+                (id, held) -> memory.isLarge(usage.heapBytes(held))
+                        ? "it takes " + usage.heapBytes(held) + " B of heap, and " + SharedRoom.HEAP_USED_UP + "="
+                                + memory.limitBytes() + " B"
+                        : null);
+        return refusal == null ? null : refusal + remedies().forHeap();
+    }
+
+    private @Nullable String judge(long endpointId, boolean withinMargin, Rule rule) {
+        String refusal = rule.check(endpointId, usage.of(endpointId));
+        if (refusal == null) {
+            return withinMargin ? null : checkSuccessors(endpointId, rule);
+        }
+        ConsumerProgress consumers = withinMargin ? progress.apply(endpointId) : ConsumerProgress.NONE;
+        boolean keepsUp = consumers.caughtUp() && rule.check(endpointId, usage.waiting(endpointId, consumers)) == null;
+        return keepsUp ? null : refusal;
+    }
+
+    private @Nullable String checkSuccessors(long endpointId, Rule rule) {
+        for (long successorId : usage.successors().of(endpointId)) {
+            EndpointConfig successor = directory.byId(successorId);
+            String refusal = rule.check(successorId, usage.of(successorId));
+            if (successor != null && refusal != null) {
+                return "its consumer passes messages on to " + successor.label() + ": " + refusal;
+            }
+        }
+        return null;
+    }
+
+    /** Returns whether a transaction may replace messages with as many others, although {@link #checkHeap} refuses these. */
+    public boolean hasHeapForPassingOn() {
+        return !usage.memory().isFullerThan(PASSING_ON_END_PERCENT);
+    }
+
+    /** Records that a transaction which acknowledges on one endpoint was allowed to add to another, despite a refusal. Committer thread only. */
+    public void passedOn(long sourceId, long targetId) {
+        usage.successors().add(sourceId, targetId);
+    }
+
+    /**
+     * Returns how many expired messages of an endpoint may become dead letters, which usually take more heap. A source may always have as many as a
+     * small holder, so that a consumer of the dead letters gets them all.
+     */
+    public long maxExpiredMessages(long sourceId, EndpointConfig expiryQueue) {
+        BacklogMemory memory = usage.memory();
+        int bytesEach = HeapCosts.ofDeadLetter(expiryQueue);
+        Footprint source = usage.contentsOf(sourceId);
+        if (source.heapBytes() > source.messages() * bytesEach && !memory.isFullerThan(MARGIN_END_PERCENT)) {
+            return Long.MAX_VALUE; // Expiry makes room, for example by ending the messages' groups.
+        }
+        long freeBytes = Math.max(
+                memory.limitBytes() * EXPIRY_END_PERCENT / 100 - memory.keptBytes(),
+                memory.shareBytes() - usage.heapBytes(usage.deadLetters().ofOrigin(sourceId)));
+        return freeBytes < 0 ? 0 : freeBytes / bytesEach + 1;
+    }
+
+    /** Returns why an endpoint holds expired messages, if the heap is the reason. */
+    public Optional<String> explainHeldExpired(EndpointConfig source) {
+        return source.settings()
+                .expiryMsgQueue()
+                .map(name -> directory.byName(EndpointKind.QUEUE, name.text()))
+                .filter(queue -> maxExpiredMessages(source.id(), queue) == 0
+                        && progress.apply(source.id()).holdsExpired())
+                .map(remedies()::forHeldExpired);
     }
 
     /**

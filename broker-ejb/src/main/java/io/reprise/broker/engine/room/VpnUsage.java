@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -24,11 +25,16 @@ import java.util.stream.Stream;
  * may read the result.
  */
 public final class VpnUsage {
+    /** Stands for the keys that belong to no endpoint, in place of an endpoint's id. */
+    static final long VPN_KEYS = -1;
+
     private final VpnState state;
     private final EndpointDirectory directory;
     private final BacklogMemory memory;
     private final LongSupplier subjectHeapBytes;
+    private final LongSupplier forgettableHeapBytes;
     private final DeadLetterSources deadLetters;
+    private final Successors successors = new Successors();
     private final AtomicLong refreshes = new AtomicLong();
 
     /** What is on each endpoint that has messages. The subjects are listed as {@link VpnState#SNAPSHOTS}. */
@@ -37,31 +43,63 @@ public final class VpnUsage {
     private volatile Footprint total = Footprint.NONE;
     private volatile double indexBytesPerMessage;
     private volatile long vpnKeyBytes;
-    private volatile Ranking ranking = new Ranking(Optional.empty(), 0);
-    private long chargedBytes;
+    private final Ranking inQuota = new Ranking(() -> largest(endpoints(id -> causedBy(id).sizeBytes())));
+    private final Ranking onHeap = new Ranking(this::largestOnHeap);
+    private volatile long chargedBytes;
+    private volatile long chargedForgettableBytes;
     private long chargedHolders;
 
     /** Something that takes bytes of a quota or of the heap. */
-    public record Holder(String label, long bytes) {}
+    record Holder(long id, String label, long bytes) {}
 
-    private record Ranking(Optional<Holder> largest, long validThrough) {}
+    /** Each refused send asks for the largest holder, so it is searched again only after as many entries and tasks as there are hundreds of endpoints. */
+    private final class Ranking {
+        private final Supplier<Optional<Holder>> search;
+        private volatile Optional<Holder> largest = Optional.empty();
+        private volatile long validThrough;
 
-    public VpnUsage(VpnState state, EndpointDirectory directory, BacklogMemory memory, LongSupplier subjectHeapBytes) {
+        Ranking(Supplier<Optional<Holder>> search) {
+            this.search = search;
+        }
+
+        Optional<Holder> get() {
+            long now = refreshes.get();
+            if (now > validThrough) {
+                largest = search.get();
+                validThrough = now + directory.all().size() / 100;
+            }
+            return largest;
+        }
+    }
+
+    /**
+     * @param subjectHeapBytes the heap of the snapshots and delayed topic messages
+     * @param forgettableHeapBytes the heap of the subjects without a snapshot
+     */
+    public VpnUsage(
+            VpnState state,
+            EndpointDirectory directory,
+            BacklogMemory memory,
+            LongSupplier subjectHeapBytes,
+            LongSupplier forgettableHeapBytes) {
         this.state = state;
         this.directory = directory;
         this.memory = memory;
         this.deadLetters = new DeadLetterSources(state.endpoints());
         this.subjectHeapBytes = subjectHeapBytes;
+        this.forgettableHeapBytes = forgettableHeapBytes;
     }
 
     /** Charges the recovered state to the server's memory, even beyond the limit. {@link #close} must follow. */
     public void open() {
+        memory.vpns().add(this);
         state.endpoints().forEach(endpoint -> measure(endpoint.id()));
         refresh();
     }
 
     public void close() {
-        charge(0, 0);
+        memory.vpns().remove(this);
+        charge(0, 0, 0);
     }
 
     /** Takes in an applied entry. Must precede {@link VpnState#reportChanged}. */
@@ -92,7 +130,7 @@ public final class VpnUsage {
         long indexBytes = HeapCosts.ofIndex(state, total.messages());
         indexBytesPerMessage = (double) indexBytes / Math.max(1, total.messages());
         vpnKeyBytes = HeapCosts.ofVpnKeys(state);
-        charge(total.heapBytes() + indexBytes + vpnKeyBytes, contents.size());
+        charge(total.heapBytes() + indexBytes + vpnKeyBytes, forgettableHeapBytes.getAsLong(), contents.size());
         refreshes.incrementAndGet();
     }
 
@@ -117,6 +155,12 @@ public final class VpnUsage {
         Footprint before = now.equals(Footprint.NONE) ? contents.remove(endpointId) : contents.put(endpointId, now);
         Footprint sum = total.plus(now);
         total = before == null ? sum : sum.plus(before.negated());
+        if (!successors.isEmpty() && of(endpointId).messages() == 0) {
+            successors.emptied(endpointId);
+        }
+        if (endpoint == null) {
+            successors.deleted(endpointId);
+        }
     }
 
     private Footprint footprintOf(EndpointState endpoint) {
@@ -128,9 +172,10 @@ public final class VpnUsage {
                 : new Footprint(holdings.total(), holdings.sizeBytes(), heapBytes);
     }
 
-    private void charge(long bytes, long holders) {
-        memory.add(bytes - chargedBytes, holders - chargedHolders);
+    private void charge(long bytes, long forgettableBytes, long holders) {
+        memory.add(bytes - chargedBytes, forgettableBytes - chargedForgettableBytes, holders - chargedHolders);
         chargedBytes = bytes;
+        chargedForgettableBytes = forgettableBytes;
         chargedHolders = holders;
     }
 
@@ -142,6 +187,15 @@ public final class VpnUsage {
         return deadLetters;
     }
 
+    Successors successors() {
+        return successors;
+    }
+
+    /** Returns how much heap this VPN must free by forgetting subjects without a snapshot. */
+    public long excessSubjectBytes() {
+        return memory.excessOf(chargedForgettableBytes);
+    }
+
     /** Unlike the VPN's quota, this counts the backlogs that replays have set aside, because a cancellation brings them back. */
     public long sizeBytes() {
         return total.sizeBytes();
@@ -149,27 +203,42 @@ public final class VpnUsage {
 
     /** Returns an endpoint's contents and its dead letters. */
     Footprint of(long endpointId) {
-        return contents.getOrDefault(endpointId, Footprint.NONE).plus(deadLetters.ofOrigin(endpointId));
+        return contentsOf(endpointId).plus(deadLetters.ofOrigin(endpointId));
+    }
+
+    Footprint contentsOf(long endpointId) {
+        return contents.getOrDefault(endpointId, Footprint.NONE);
+    }
+
+    /** Returns the contents of an endpoint that a consumer can still receive. */
+    Footprint waiting(long endpointId, ConsumerProgress progress) {
+        Footprint all = contentsOf(endpointId);
+        long messages = all.messages() - progress.heldMessages();
+        return messages <= 0
+                ? Footprint.NONE
+                : new Footprint(
+                        messages, all.sizeBytes() - progress.heldBytes(), all.heapBytes() * messages / all.messages());
     }
 
     long heapBytes(Footprint footprint) {
         return footprint.heapBytes() + (long) (footprint.messages() * indexBytesPerMessage);
     }
 
-    /**
-     * Returns the endpoint that takes most of the VPN's quota. Each refused send asks, so the endpoints are searched again only after as many
-     * entries and tasks as there are hundreds of endpoints.
-     */
     Optional<Holder> largestInQuota() {
-        long now = refreshes.get();
-        Ranking known = ranking;
-        if (now > known.validThrough()) {
-            known = new Ranking(
-                    largest(endpoints(id -> causedBy(id).sizeBytes())),
-                    now + directory.all().size() / 100);
-            ranking = known;
-        }
-        return known.largest();
+        return inQuota.get();
+    }
+
+    /** Like {@link #largestOnHeap}, but cheap enough for each refused send. */
+    Optional<Holder> recentlyLargestOnHeap() {
+        return onHeap.get();
+    }
+
+    /** Returns the VPN that takes most of the server's heap, unless it is this one. */
+    Optional<Holder> largerVpn() {
+        return largest(memory.vpns().stream()
+                .filter(other -> other != this && other.chargedBytes > chargedBytes)
+                .map(other ->
+                        new Holder(0, "VPN '" + other.directory.vpn().row().name() + "'", other.chargedBytes)));
     }
 
     /** Returns the endpoint whose dead letters take most of a queue. */
@@ -177,12 +246,12 @@ public final class VpnUsage {
         return largest(endpoints(id -> deadLetters.bytesFrom(id, queueId)));
     }
 
-    public Optional<Holder> largestOnHeap() {
+    Optional<Holder> largestOnHeap() {
         return largest(Stream.concat(
                 endpoints(id -> heapBytes(causedBy(id))),
                 Stream.of(
-                        new Holder("the table of subjects", heapBytes(of(VpnState.SNAPSHOTS))),
-                        new Holder("the table of duplicate ids and schedule keys", vpnKeyBytes))));
+                        new Holder(VpnState.SNAPSHOTS, "the table of subjects", heapBytes(of(VpnState.SNAPSHOTS))),
+                        new Holder(VPN_KEYS, "the table of duplicate ids and schedule keys", vpnKeyBytes))));
     }
 
     /** A dead message queue is not blamed for the dead letters of endpoints that still exist. */
@@ -195,7 +264,7 @@ public final class VpnUsage {
 
     private Stream<Holder> endpoints(LongUnaryOperator bytesById) {
         return directory.all().stream()
-                .map(endpoint -> new Holder(endpoint.label(), bytesById.applyAsLong(endpoint.id())));
+                .map(endpoint -> new Holder(endpoint.id(), endpoint.label(), bytesById.applyAsLong(endpoint.id())));
     }
 
     private static Optional<Holder> largest(Stream<Holder> holders) {

@@ -86,11 +86,21 @@ final class PublishPlanner {
             List<AckRef> acknowledged,
             boolean transacted,
             Draft draft) {
-        if (messages.isEmpty()) {
-            return List.of();
-        }
+        return messages.isEmpty()
+                ? List.of()
+                : plan(sender, messages, acknowledged, transacted, draft, acknowledged.isEmpty() ? null : new PassingOn());
+    }
+
+    /** @param passingOn null if each refusal for lack of room applies */
+    private List<RoutingDecision> plan(
+            HistoryNote.Client sender,
+            List<EncodedMessage> messages,
+            List<AckRef> acknowledged,
+            boolean transacted,
+            Draft draft,
+            @Nullable PassingOn passingOn) {
         List<RoutingDecision> planned = new ArrayList<>(messages.size());
-        UnitTotals totals = new UnitTotals(sender, new UnitKeys(draft, acknowledged), transacted);
+        UnitTotals totals = new UnitTotals(sender, new UnitKeys(draft, acknowledged), transacted, passingOn);
         acknowledged.forEach(ack -> totals.add(ack.endpointId(), -1, -ack.sizeBytes()));
         for (EncodedMessage message : messages) {
             RoutingDecision next = plan(message, draft, totals);
@@ -98,6 +108,9 @@ final class PublishPlanner {
                 return List.of(next);
             }
             planned.add(next);
+        }
+        if (passingOn != null && !passingOn.isAllowed(totals.allMessages, totals.allBytes, room)) {
+            return plan(sender, messages, acknowledged, transacted, draft, null);
         }
         RoutingDecision repeated = totals.keys.checkRepeatedTransaction(planned);
         if (repeated != null) {
@@ -112,6 +125,9 @@ final class PublishPlanner {
             return List.of(new RoutingDecision.ReplayLogFull(verdict, totals.loggedBytes));
         }
         totals.skipped.forEach(Runnable::run);
+        if (passingOn != null) {
+            passingOn.record(acknowledged, room);
+        }
         return planned;
     }
 
@@ -131,9 +147,13 @@ final class PublishPlanner {
         final HistoryNote.Client sender;
         final UnitKeys keys;
         final boolean transacted;
+        final @Nullable PassingOn passingOn;
         final Map<Long, long[]> messagesAndBytes = new HashMap<>(2);
         final Set<PublisherAccepted> publishers = new HashSet<>(2);
         final Map<String, Long> highestSequences = new HashMap<>(2);
+        /** The messages added to all endpoints. */
+        long allMessages;
+
         /** The bytes added to all endpoints. */
         long allBytes;
         /** The bytes added to the replay log. */
@@ -148,7 +168,8 @@ final class PublishPlanner {
         /** The subscribers that the current message skips, for its history. */
         final List<Skip> skips = new ArrayList<>(0);
 
-        UnitTotals(HistoryNote.Client sender, UnitKeys keys, boolean transacted) {
+        UnitTotals(HistoryNote.Client sender, UnitKeys keys, boolean transacted, @Nullable PassingOn passingOn) {
+            this.passingOn = passingOn;
             this.sender = sender;
             this.keys = keys;
             this.transacted = transacted;
@@ -184,6 +205,7 @@ final class PublishPlanner {
             long[] sums = messagesAndBytes.computeIfAbsent(endpointId, none -> new long[2]);
             sums[0] += messages;
             sums[1] += bytes;
+            allMessages += messages;
             allBytes += bytes;
         }
     }
@@ -390,22 +412,27 @@ final class PublishPlanner {
                 encoded);
         if (refusal != null) {
             return refusal.code() == ErrorCode.VPN_QUOTA_EXCEEDED
-                    ? new Rejection(refusal.code(), refusal.toSender(), refusal.text() + room.nameLargest())
+                    ? new Rejection(refusal.code(), refusal.toSender(), refusal.text() + room.remedies().forQuota())
                     : refusal;
         }
         // A message needs no room if it takes the place of one that the unit replaces or acknowledges on this endpoint.
         long freedBytes =
                 endpoint.settings().isLastValueQueue() ? endpointState.sizeBytes() + addedBytes : -totals.bytes(id);
-        String reason = freedBytes >= encoded.sizeBytes()
+        String byReserve = freedBytes >= encoded.sizeBytes()
                 ? null
                 : room.checkReserve(
                         id,
                         encoded.sizeBytes(),
                         addedBytes + added.deadLetterBytes,
                         draft.addedBytes() + totals.allBytes + placedBytes);
-        return reason == null && totals.messages(id) >= 0
-                ? AdmissionCheck.forLackOfHeap(endpoint, room.checkHeap(id), encoded)
-                : AdmissionCheck.forLackOfRoom(endpoint, reason);
+        String byHeap = totals.messages(id) >= 0 ? room.checkHeap(id) : null;
+        if (totals.passingOn != null) {
+            totals.passingOn.waive(id, byReserve, byHeap);
+            return null;
+        }
+        return byReserve == null
+                ? AdmissionCheck.forLackOfHeap(endpoint, byHeap, encoded)
+                : AdmissionCheck.forLackOfRoom(endpoint, byReserve);
     }
 
     private int partition(EndpointConfig endpoint, Message message) {

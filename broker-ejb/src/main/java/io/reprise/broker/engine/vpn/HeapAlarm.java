@@ -2,7 +2,7 @@ package io.reprise.broker.engine.vpn;
 
 import io.reprise.broker.engine.configuration.EngineKeys;
 import io.reprise.broker.engine.room.BacklogMemory;
-import io.reprise.broker.engine.room.VpnUsage;
+import io.reprise.broker.engine.room.Room;
 
 /** Describes the alarm {@code heap-filling}, which each VPN with a large holder raises. */
 final class HeapAlarm {
@@ -12,22 +12,22 @@ final class HeapAlarm {
     private HeapAlarm() {}
 
     /** Returns an empty text if there is no alarm. */
-    static String describe(VpnUsage usage, boolean wasRaised) {
-        BacklogMemory memory = usage.memory();
-        if (!THRESHOLD.isOver(memory.usedBytes(), memory.limitBytes(), wasRaised)) {
+    static String describe(Room room, boolean wasRaised) {
+        BacklogMemory memory = room.usage().memory();
+        if (!THRESHOLD.isOver(memory.keptBytes(), memory.limitBytes(), wasRaised)) {
             return "";
         }
-        return usage.largestOnHeap()
-                .filter(holder -> memory.isLarge(holder.bytes()))
-                .map(holder -> "Stored messages take "
-                        + AlarmThreshold.describeUsage(memory.usedBytes(), memory.limitBytes()) + " of heap"
-                        + (memory.isFull() ? ", so sends to large holders are refused" : "") + ". In this VPN, "
-                        + holder.label() + " takes the most, " + holder.bytes() + " B. " + describeNeed(memory))
+        return room.remedies()
+                .forHeapAlarm()
+                .map(advice -> "Stored messages take "
+                        + AlarmThreshold.describeUsage(memory.keptBytes(), memory.limitBytes()) + " of heap"
+                        + (memory.isFull() ? ", so sends to large holders are refused" : "") + ". " + advice + " "
+                        + describeNeed(memory))
                 .orElse("");
     }
 
     private static String describeNeed(BacklogMemory memory) {
-        long limitMib = 2 * memory.usedBytes() / MIB + 1;
+        long limitMib = 2 * memory.keptBytes() / MIB + 1;
         return "Twice as many messages need -Xmx" + (BacklogMemory.heapFor(limitMib * MIB) / MIB + 1) + "m"
                 + (memory.isConfigured() ? " and " + EngineKeys.BACKLOG_MEMORY.name() + "=" + limitMib : "");
     }

@@ -52,7 +52,7 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
             dispatch.observe(nowMillis, deadMessageQueues.contains(endpoint.id()));
             int count = dispatch.held();
             if (count > 0) {
-                held.put(endpoint.label(), count + " messages are held");
+                held.put(endpoint.label(), count + " messages are held" + core.room().explainHeldExpired(endpoint).map(reason -> ": " + reason).orElse(""));
             }
             dispatch.describeStrikeAlarm().ifPresent(detail -> consumersLost.put(endpoint.label(), detail));
             dispatch.overlongDelays().describe(nowMillis).ifPresent(detail -> overlong.put(endpoint.label(), detail));
@@ -76,7 +76,7 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
                                 usedBytes,
                                 core.room().reserveOf(endpoint))
                         .ifPresent(usage -> fillingDeadMessageQueues.put(
-                                endpoint.label(), usage + core.room().nameLargestSourceOf(endpoint)));
+                                endpoint.label(), usage + core.room().remedies().nameLargestSourceOf(endpoint)));
             } else if (usedBytes > 0) {
                 describeFilling(
                                 AlarmCode.ENDPOINT_FILLING,
@@ -123,7 +123,7 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
         setAlarms(
                 AlarmCode.VPN_SPOOL_FILLING,
                 describeFilling(AlarmCode.VPN_SPOOL_FILLING, "", usedBytes, reserve)
-                        .map(usage -> Map.of("", usage + core.room().nameLargest()))
+                        .map(usage -> Map.of("", usage + core.room().remedies().forQuota()))
                         .orElse(Map.of()));
         Reserve snapshots = Reserve.none(core.directory().vpn().settings().maxSnapshotUsageBytes());
         setAlarms(

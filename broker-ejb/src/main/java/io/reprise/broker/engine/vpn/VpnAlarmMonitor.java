@@ -104,7 +104,7 @@ final class VpnAlarmMonitor implements BackgroundTask {
         String heap = ownedVpn == null
                 ? ""
                 : HeapAlarm.describe(
-                        ownedVpn.core().room().usage(), alarms.isActive(AlarmCode.HEAP_FILLING, supervisor.vpn(), ""));
+                        ownedVpn.core().room(), alarms.isActive(AlarmCode.HEAP_FILLING, supervisor.vpn(), ""));
         setAlarm(AlarmCode.HEAP_FILLING, !heap.isEmpty(), heap);
         checkPreparedBranches(ownedVpn == null ? null : ownedVpn.core().summary());
         String lockedSlots = ownedVpn == null ? "" : ownedVpn.slots().describeLocked();

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.redelivery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
@@ -19,6 +20,9 @@ import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.List;
@@ -87,6 +91,23 @@ class ConditionCheckTest {
         session.release(third);
 
         assertThat(describe("q")).endsWith("1 waiting behind it. Last failure: java.sql.SQLException.");
+    }
+
+    @Test
+    void messagesThatAReplayHasSetAsideStillWait() {
+        ReplayLogs.enable(broker);
+        publish(20);
+        messages("q").deadLetter("");
+        broker.administration.addSubscription(EndpointKind.QUEUE, DMQ, TopicFilter.of("late"));
+        for (int i = 0; i < 5; i++) {
+            broker.publish("late", "m").orThrow();
+        }
+
+        broker.administration.replays().start(EndpointKind.QUEUE, DMQ, ReplayRequest.from(new ReplayStart.Beginning()));
+        broker.awaitIdle();
+
+        assertThat(describe(DMQ))
+                .isEqualTo("dead-letters 5 dead letters wait to be retried or deleted. 20 more wait behind a replay.");
     }
 
     @Test

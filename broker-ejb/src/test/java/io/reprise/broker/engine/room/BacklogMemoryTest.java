@@ -8,6 +8,10 @@ import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.live.LiveEvent;
+import io.reprise.broker.model.live.LiveRequest;
+import io.reprise.broker.model.live.LiveStart;
+import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.message.DeliveryMode;
@@ -19,12 +23,14 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.VpnName;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,7 +53,7 @@ class BacklogMemoryTest extends RoomFixture {
 
         assertThat(refusal.code()).isEqualTo(ErrorCode.VPN_QUOTA_EXCEEDED);
         assertThat(refusal.text()).contains("queue 'invoices' refused", "reprise.engine.backlogMemory=100000 B");
-        assertThat(usage().memory().usedBytes()).isBetween(LIMIT_BYTES, LIMIT_BYTES + 100);
+        assertThat(usage().memory().usedBytes()).isBetween(LIMIT_BYTES, LIMIT_BYTES + 1_000);
         assertSmallQueueWorks();
 
         broker = broker.restarted();
@@ -186,5 +192,36 @@ class BacklogMemoryTest extends RoomFixture {
     void theDefaultLimitFollowsTheHeap(long heapMib, long limitMib) {
         assertThat(BacklogMemory.limitFor(heapMib << 20)).isEqualTo(limitMib << 20);
         assertThat(BacklogMemory.heapFor(limitMib << 20)).isEqualTo(heapMib << 20);
+    }
+
+    @Test
+    void subjectsWithoutASnapshotAreForgottenAtTheLimitAndTheirSubscribersResynchronise() {
+        long first = broker.publish("orders/old", "seen").orThrow().firstMsgId();
+        broker.publish("orders/old", "missed").orThrow();
+        broker.publish(message("prices/1", 100).retained(true).build()).orThrow();
+        broker.vpn.commit(ordersWithIds(150)).orThrow();
+        broker.backgroundTasks.runAll();
+        assertThat(recovery("orders/old", first)).isEqualTo(new LiveEvent.Recovered(true));
+
+        broker.vpn.commit(ordersWithIds(2_000)).orThrow();
+        long recent = broker.publish("orders/new", "seen").orThrow().firstMsgId();
+        broker.publish("orders/new", "missed").orThrow();
+        assertThat(alarm(AlarmCode.HEAP_FILLING)).isEmpty();
+        broker.backgroundTasks.runAll();
+
+        assertThat(usage().memory().usedBytes()).isBetween(LIMIT_BYTES * 9 / 10, LIMIT_BYTES);
+        assertThat(recovery("orders/old", first)).isEqualTo(new LiveEvent.Recovered(false));
+        assertThat(recovery("orders/new", recent)).isEqualTo(new LiveEvent.Recovered(true));
+        assertThat(broker.vpn.live().snapshot(TopicName.of("prices/1"))).isPresent();
+        assertThat(broker.vpn.live().statistics().subjects()).isLessThan(200);
+    }
+
+    private LiveEvent recovery(String subject, long afterMsgId) {
+        LiveRequest request = LiveRequest.of(TestVpn.filters(subject), new LiveStart.AfterMessage(afterMsgId), "test");
+        try (LiveSubscription subscription = broker.vpn.live().subscribe(request, () -> {})) {
+            return Awaitility.await()
+                    .pollInterval(Duration.ofMillis(1))
+                    .until(subscription::poll, LiveEvent.Recovered.class::isInstance);
+        }
     }
 }

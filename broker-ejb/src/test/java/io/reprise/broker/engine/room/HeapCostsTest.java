@@ -66,6 +66,13 @@ final class HeapCostsTest {
         assertThat(ChildJvm.measure(HeapCostsTest.class, "")).isZero();
     }
 
+    /** A heap of 32 GB or more has no compressed pointers, and neither has ZGC. */
+    @Test
+    @Timeout(600)
+    void theCountIsCloseWithoutCompressedPointers() throws Exception {
+        assertThat(ChildJvm.measure(HeapCostsTest.class, "", "-XX:-UseCompressedOops", "-Xmx512m")).isZero();
+    }
+
     public static void main(String[] arguments) {
         long emptyBytes = measure(Shape.EMPTY).realBytes();
         SoftAssertions.assertSoftly(softly -> {

@@ -11,14 +11,21 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.AlarmView;
 import io.reprise.broker.model.management.EndpointView;
+import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
+import io.reprise.broker.model.publish.CommitOutcome.Stored;
+import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 
 /** A VPN with the queue {@code invoices}, whose consumer is down, and {@code alerts}, whose consumer keeps up. Each subscribes to its name. */
@@ -50,6 +57,18 @@ abstract class RoomFixture {
         broker.administration.changeEndpoint(QUEUE, queue, view.settings().with(attributes), -1);
     }
 
+    void reserveATenthOf(long megabytes) {
+        broker.administration.changeVpn(
+                VpnSettings.DEFAULTS.with(Map.of("maxMsgSpoolUsage", megabytes, "spoolReservePercent", 10)), -1);
+    }
+
+    static WorkUnit ordersWithIds(int count) {
+        return new WorkUnit()
+                .withPublishes(Stream.generate(() -> TestVpn.message("orders/eu/" + UUID.randomUUID(), "new"))
+                        .limit(count)
+                        .toList());
+    }
+
     static MessageBuilder message(String topic, int sizeBytes) {
         return Message.to(TopicName.of(topic)).dmqEligible(true).bytes(new byte[sizeBytes - topic.length()]);
     }
@@ -62,6 +81,16 @@ abstract class RoomFixture {
             }
         }
         throw new AssertionError("No send was refused");
+    }
+
+    /** Sends in batches, until all are sent or one is refused. Returns how many were stored. */
+    long send(int count, int perCommit, MessageBuilder message) {
+        List<Message> batch = Collections.nCopies(perCommit, message.build());
+        int sent = 0;
+        while (sent < count && broker.vpn.commit(new WorkUnit().withPublishes(batch)) instanceof Stored) {
+            sent += perCommit;
+        }
+        return sent;
     }
 
     /** Lets a time to live pass, and runs the background tasks until no more messages are dead-lettered. */

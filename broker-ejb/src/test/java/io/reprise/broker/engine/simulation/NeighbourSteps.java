@@ -44,6 +44,7 @@ final class NeighbourSteps {
                         default -> new Operate(queue, choices.pick(Action.values()));
                     });
         }
+        steps.add(new DrainAtLimit(STALLED));
         return steps;
     }
 

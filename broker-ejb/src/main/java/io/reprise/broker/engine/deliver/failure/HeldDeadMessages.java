@@ -25,25 +25,29 @@ public final class HeldDeadMessages {
     private long[] minimums = unbounded();
 
     private Object version = new Object();
+    private long sizeBytes;
 
     // The progress of a release that takes several calls. The id is 0 between releases.
     private long examinedThroughMsgId;
+    private long releasedMessages;
     private long releasedBytes;
     private long[] leastKept = unbounded();
 
     public void add(MessageSlot slot, int attempts, long dueMillis) {
         long[] row = {slot.msgId(), slot.sizeBytes(), slot.dmqEligible() ? 1 : 0, attempts, dueMillis};
+        sizeBytes += contains(slot.msgId()) ? 0 : slot.sizeBytes();
         messages.put(row);
         lower(minimums, row);
         lower(leastKept, row);
     }
 
     boolean remove(long msgId) {
-        boolean removed = messages.remove(msgId) != null;
-        if (removed) {
+        long[] row = messages.remove(msgId);
+        if (row != null) {
             version = new Object();
+            sizeBytes -= row[SIZE_BYTES];
         }
-        return removed;
+        return row != null;
     }
 
     public boolean contains(long msgId) {
@@ -58,6 +62,10 @@ public final class HeldDeadMessages {
 
     int size() {
         return messages.size();
+    }
+
+    long sizeBytes() {
+        return sizeBytes;
     }
 
     /** Returns a token that is replaced whenever a message stops being held. */
@@ -80,10 +88,11 @@ public final class HeldDeadMessages {
     public boolean release(DeadLetterCapacity capacity, int maxDeliveries, BiConsumer<Long, Long> released) {
         int before = size();
         if (!isReleasing()) {
+            releasedMessages = 0;
             releasedBytes = 0;
             leastKept = unbounded();
         }
-        DeadLetterCapacity left = capacity.minus(releasedBytes);
+        DeadLetterCapacity left = capacity.minus(releasedMessages, releasedBytes);
         long[] row = messages.higher(examinedThroughMsgId);
         examinedThroughMsgId = 0;
         for (int examined = 0; row != null && canLeave(minimums, left, maxDeliveries); examined++) {
@@ -92,8 +101,9 @@ public final class HeldDeadMessages {
                 break;
             }
             if (canLeave(row, left, maxDeliveries)) {
+                releasedMessages++;
                 releasedBytes += row[SIZE_BYTES];
-                left = capacity.minus(releasedBytes);
+                left = capacity.minus(releasedMessages, releasedBytes);
                 remove(row[ID]);
                 released.accept(row[ID], row[DUE_MILLIS]);
             } else {

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.deliver.failure;
 
 import io.reprise.broker.engine.deliver.state.DeliveryState;
+import io.reprise.broker.engine.room.ConsumerProgress;
 import io.reprise.broker.model.delivery.DeathReason;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -111,6 +112,15 @@ public final class UndeliverableMessages {
             case REDELIVERY, CONSUMER_LOST, REJECTED -> exhausted;
             case OVERFLOW, ADMIN -> throw new IllegalArgumentException("No message is held for " + reason);
         };
+    }
+
+    /** Adds the messages that could not be dead-lettered to what is known about the consumers. */
+    public ConsumerProgress progress(boolean caughtUp) {
+        return new ConsumerProgress(
+                caughtUp,
+                (long) expired.size() + exhausted.size(),
+                expired.sizeBytes() + exhausted.sizeBytes(),
+                expired.size() > 0);
     }
 
     public boolean holdsDead() {

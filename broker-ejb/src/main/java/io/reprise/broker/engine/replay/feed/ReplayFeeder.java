@@ -297,7 +297,7 @@ final class ReplayFeeder {
             reportStall("the endpoint has no active consumer; " + window.describe(), BLOCKED_ALARM_DELAY);
         } else if (overQuota != null) {
             String limit = refusedBytes > shareBytes(last)
-                    ? " its share of the VPN's reserve" + core.room().nameLargest()
+                    ? " its share of the VPN's reserve" + core.room().remedies().forQuota()
                     : " the quota maxMsgSpoolUsage=" + window.settings().maxSpoolBytes() + " B";
             reportStall(
                     overQuota + limit + "; " + window.describe(),
