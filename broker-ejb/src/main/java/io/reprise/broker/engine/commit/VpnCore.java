@@ -121,7 +121,11 @@ public final class VpnCore {
                 maxFailurePause));
         directory.all().forEach(endpoint -> dispatch.load(endpoint, state.endpoint(endpoint.id()), state));
         this.overflow = new OverflowControl(dispatch);
-        this.room = new Room(new VpnUsage(state, directory, backlogMemory, () -> heads.heapBytes(state), heads::forgettableHeapBytes), directory, this::progressOf);
+        this.room = new Room(
+                new VpnUsage(
+                        state, directory, backlogMemory, () -> heads.heapBytes(state), heads::forgettableHeapBytes),
+                directory,
+                this::progressOf);
         this.logQuota = new ReplayLogQuota(state, directory);
         this.parked = new ParkedPublishes(
                 logQuota, intake, counters, listener, settings.replayLogWait().toNanos(), settings.intakeKib() * 1024L);

@@ -315,7 +315,8 @@ public final class ConditionCheck {
                 .or(() -> when(
                         isDeadMessageQueue() && waiting + behindReplay > 0 && metrics.flows() == 0,
                         EndpointCondition.DEAD_LETTERS,
-                        count(waiting, "dead letter waits", "dead letters wait") + " to be retried or deleted." + describeBehindReplay()));
+                        count(waiting, "dead letter waits", "dead letters wait") + " to be retried or deleted."
+                                + describeBehindReplay()));
     }
 
     private String describeBehindReplay() {
@@ -352,7 +353,10 @@ public final class ConditionCheck {
         }
         String backlog = count(waiting, "message waits", "messages wait");
         return metrics.flows() == 0
-                ? Optional.of(health(EndpointCondition.NO_CONSUMER, backlog + ", and " + absentConsumer() + "." + describeBehindReplay(), 0))
+                ? Optional.of(health(
+                        EndpointCondition.NO_CONSUMER,
+                        backlog + ", and " + absentConsumer() + "." + describeBehindReplay(),
+                        0))
                 : when(
                         trouble.selectsNothing() && metrics.inFlight() == 0,
                         EndpointCondition.NO_SELECTOR_MATCH,

@@ -20,7 +20,9 @@ public record Remedies(VpnUsage usage, EndpointDirectory directory, LongFunction
 
     /** Returns a clause that names the endpoint whose dead letters take most of a queue; empty if there are none. */
     public String nameLargestSourceOf(EndpointConfig queue) {
-        return usage.largestSourceOf(queue.id()).map(holder -> "; " + name(holder)).orElse("");
+        return usage.largestSourceOf(queue.id())
+                .map(holder -> "; " + name(holder))
+                .orElse("");
     }
 
     /** Returns a clause for a refusal by the heap's limit. Of another VPN, a client learns only the name and the total. */
@@ -65,7 +67,7 @@ public record Remedies(VpnUsage usage, EndpointDirectory directory, LongFunction
             return List.of("delete snapshots, or wait until the delayed topic messages are due");
         }
         if (holderId == VpnUsage.VPN_KEYS) {
-            return List.of("lower the VPN's maxDuplicateIds, which takes effect as new ids arrive, or trim its replay log");
+            return List.of("lower the VPN's maxDuplicateIds, which takes effect as new ids arrive");
         }
         List<String> steps = new ArrayList<>();
         ConsumerProgress consumers = progress.apply(holderId);

@@ -41,6 +41,7 @@ public record Room(VpnUsage usage, EndpointDirectory directory, LongFunction<Con
     public Remedies remedies() {
         return new Remedies(usage, directory, progress);
     }
+
     public Reserve vpnReserve() {
         VpnSettings settings = directory.vpn().settings();
         return new Reserve(settings.maxSpoolBytes(), settings.spoolReservePercent());

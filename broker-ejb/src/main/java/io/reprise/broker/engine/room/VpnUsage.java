@@ -43,7 +43,8 @@ public final class VpnUsage {
     private volatile Footprint total = Footprint.NONE;
     private volatile double indexBytesPerMessage;
     private volatile long vpnKeyBytes;
-    private final Ranking inQuota = new Ranking(() -> largest(endpoints(id -> causedBy(id).sizeBytes())));
+    private final Ranking inQuota =
+            new Ranking(() -> largest(endpoints(id -> causedBy(id).sizeBytes())));
     private final Ranking onHeap = new Ranking(this::largestOnHeap);
     private volatile long chargedBytes;
     private volatile long chargedForgettableBytes;

@@ -88,7 +88,13 @@ final class PublishPlanner {
             Draft draft) {
         return messages.isEmpty()
                 ? List.of()
-                : plan(sender, messages, acknowledged, transacted, draft, acknowledged.isEmpty() ? null : new PassingOn());
+                : plan(
+                        sender,
+                        messages,
+                        acknowledged,
+                        transacted,
+                        draft,
+                        acknowledged.isEmpty() ? null : new PassingOn());
     }
 
     /** @param passingOn null if each refusal for lack of room applies */
@@ -412,7 +418,10 @@ final class PublishPlanner {
                 encoded);
         if (refusal != null) {
             return refusal.code() == ErrorCode.VPN_QUOTA_EXCEEDED
-                    ? new Rejection(refusal.code(), refusal.toSender(), refusal.text() + room.remedies().forQuota())
+                    ? new Rejection(
+                            refusal.code(),
+                            refusal.toSender(),
+                            refusal.text() + room.remedies().forQuota())
                     : refusal;
         }
         // A message needs no room if it takes the place of one that the unit replaces or acknowledges on this endpoint.

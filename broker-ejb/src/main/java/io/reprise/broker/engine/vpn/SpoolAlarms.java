@@ -52,7 +52,13 @@ record SpoolAlarms(VpnSupervisor supervisor, Alarms alarms, InstantSource clock)
             dispatch.observe(nowMillis, deadMessageQueues.contains(endpoint.id()));
             int count = dispatch.held();
             if (count > 0) {
-                held.put(endpoint.label(), count + " messages are held" + core.room().explainHeldExpired(endpoint).map(reason -> ": " + reason).orElse(""));
+                held.put(
+                        endpoint.label(),
+                        count + " messages are held"
+                                + core.room()
+                                        .explainHeldExpired(endpoint)
+                                        .map(reason -> ": " + reason)
+                                        .orElse(""));
             }
             dispatch.describeStrikeAlarm().ifPresent(detail -> consumersLost.put(endpoint.label(), detail));
             dispatch.overlongDelays().describe(nowMillis).ifPresent(detail -> overlong.put(endpoint.label(), detail));

@@ -70,7 +70,8 @@ final class HeapCostsTest {
     @Test
     @Timeout(600)
     void theCountIsCloseWithoutCompressedPointers() throws Exception {
-        assertThat(ChildJvm.measure(HeapCostsTest.class, "", "-XX:-UseCompressedOops", "-Xmx512m")).isZero();
+        assertThat(ChildJvm.measure(HeapCostsTest.class, "", "-XX:-UseCompressedOops", "-Xmx512m"))
+                .isZero();
     }
 
     public static void main(String[] arguments) {

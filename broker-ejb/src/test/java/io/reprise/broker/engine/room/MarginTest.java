@@ -60,7 +60,8 @@ class MarginTest extends RoomFixture {
     @ParameterizedTest
     @EnumSource
     void aConsumerThatRejectsEverythingIsRefusedForItsDeadLetters(Limit limit) {
-        Rejected refusal = feed(STALLED, limit, next -> broker.vpn.reject(next).await().orThrow());
+        Rejected refusal =
+                feed(STALLED, limit, next -> broker.vpn.reject(next).await().orThrow());
 
         assertThat(refusal.text()).contains("dead letters on queue '#DEAD_MSG_QUEUE'");
     }
@@ -70,11 +71,16 @@ class MarginTest extends RoomFixture {
     void aBacklogCannotGrowForEverThroughASmallQueue(Limit limit) {
         fill(i -> limit.to(STALLED));
 
-        Rejected refusal = feed(ORDERS, limit, next -> broker.vpn
-                .commit(WorkUnit.acknowledging(next).publish(limit.to(STALLED).build()))
-                .orThrow());
+        Rejected refusal = feed(
+                ORDERS,
+                limit,
+                next -> broker.vpn
+                        .commit(WorkUnit.acknowledging(next)
+                                .publish(limit.to(STALLED).build()))
+                        .orThrow());
 
-        assertThat(refusal.text()).startsWith("queue 'orders' refused: its consumer passes messages on to queue 'invoices'");
+        assertThat(refusal.text())
+                .startsWith("queue 'orders' refused: its consumer passes messages on to queue 'invoices'");
         purge(STALLED);
         broker.publish(limit.to(ORDERS).build()).orThrow();
     }

@@ -15,6 +15,7 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.VpnName;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -95,7 +97,11 @@ class RemedyTest extends RoomFixture {
 
         assertThat(List.of(
                         alarm(AlarmCode.MESSAGES_HELD),
-                        broker.administration.messages(QUEUE, STALLED).after(0, 1).get(0).heldReason()))
+                        broker.administration
+                                .messages(QUEUE, STALLED)
+                                .after(0, 1)
+                                .get(0)
+                                .heldReason()))
                 .allSatisfy(text -> assertThat(text)
                         .contains("no heap for more dead letters", "consume or delete those on queue '" + DMQ + "'"));
         purge(DMQ);
@@ -116,9 +122,52 @@ class RemedyTest extends RoomFixture {
         fill(i -> message("prices/" + i, 100).retained(true));
         refused = message("prices/new", 100).retained(true).build();
 
-        assertRemedyWorks(AlarmCode.HEAP_FILLING, "the table of subjects", "delete snapshots", () -> IntStream.range(
-                        0, 100)
-                .forEach(i -> broker.vpn.live().deleteSnapshot(TopicName.of("prices/" + i))));
+        assertRemedyWorks(
+                AlarmCode.HEAP_FILLING,
+                "the table of subjects",
+                "delete snapshots",
+                () -> IntStream.range(0, 100)
+                        .forEach(i -> broker.vpn.live().deleteSnapshot(TopicName.of("prices/" + i))));
+    }
+
+    @Test
+    void delayedTopicMessagesBecomeDue() {
+        flood(message("reminders", 100).deliveryTimeMillis(broker.clock.millis() + TTL.toMillis()), 100);
+
+        assertRemedyWorks(
+                AlarmCode.HEAP_FILLING,
+                "the table of subjects",
+                "delete snapshots, or wait until the delayed topic messages are due",
+                () -> {
+                    expire();
+                    Awaitility.await()
+                            .pollInterval(Duration.ofMillis(5))
+                            .until(() -> usage().memory().keptBytes() < LIMIT_BYTES / 2);
+                });
+    }
+
+    @Test
+    void fewerDuplicateIdsAreKept() {
+        send(100, 100, grouped());
+        sendDuplicateIds(0, 3_500);
+
+        assertRemedyWorks(
+                AlarmCode.HEAP_FILLING,
+                "the table of duplicate ids and schedule keys",
+                "lower the VPN's maxDuplicateIds, which takes effect as new ids arrive",
+                () -> {
+                    broker.administration.changeVpn(VpnSettings.DEFAULTS.with(Map.of("maxDuplicateIds", 1_000)), -1);
+                    sendDuplicateIds(3_500, 3_600);
+                });
+    }
+
+    private void sendDuplicateIds(int from, int to) {
+        WorkUnit unit = new WorkUnit();
+        IntStream.range(from, to)
+                .forEach(id -> unit.publish(message("unread", 100)
+                        .property("_AMQ_DUPL_ID", "id" + id)
+                        .build()));
+        broker.vpn.commit(unit).orThrow();
     }
 
     @Test
@@ -126,7 +175,8 @@ class RemedyTest extends RoomFixture {
         createStalled("parcels");
         broker.vpn
                 .commit(new WorkUnit()
-                        .withPublishes(Collections.nCopies(24_000, message("parcels", 100).build())))
+                        .withPublishes(Collections.nCopies(
+                                24_000, message("parcels", 100).build())))
                 .orThrow();
         flood(grouped(), 100);
 
@@ -168,7 +218,9 @@ class RemedyTest extends RoomFixture {
                 .matcher(alarm(AlarmCode.HEAP_FILLING));
 
         assertThat(need.find()).isTrue();
-        assertThat(List.of(BacklogMemory.limitFor(Long.parseLong(need.group(1)) << 20), Long.parseLong(need.group(2)) << 20))
+        assertThat(List.of(
+                        BacklogMemory.limitFor(Long.parseLong(need.group(1)) << 20),
+                        Long.parseLong(need.group(2)) << 20))
                 .allMatch(limitBytes -> limitBytes >= 2 * usage().memory().usedBytes());
     }
 }

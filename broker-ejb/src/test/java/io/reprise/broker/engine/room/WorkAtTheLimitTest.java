@@ -49,7 +49,8 @@ class WorkAtTheLimitTest extends RoomFixture {
     @ParameterizedTest
     @CsvSource({"3100,customer,false", "4500,,false", "12000,,false", "12000,,true"})
     void anExpiredBacklogDoesNotStopAQueueWhoseConsumerRuns(int count, @Nullable String group, boolean restart) {
-        long sent = send(count, 100, group == null ? expiring(100) : expiring(100).property("JMSXGroupID", group));
+        long sent =
+                send(count, 100, group == null ? expiring(100) : expiring(100).property("JMSXGroupID", group));
         expire();
         if (restart) {
             broker = broker.restarted();

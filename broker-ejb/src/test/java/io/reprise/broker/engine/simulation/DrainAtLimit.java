@@ -31,7 +31,8 @@ record DrainAtLimit(List<String> queues) implements Step {
                 .map(queue -> vpn.bind(new BindRequest(QUEUE, queue, "drain")))
                 .toList();
         try {
-            List<DeliverySession> sessions = flows.stream().map(Flow::openSession).toList();
+            List<DeliverySession> sessions =
+                    flows.stream().map(Flow::openSession).toList();
             for (int round = 0; round < MAX_ROUNDS; round++) {
                 drain(world, vpn, sessions);
                 Rejected refusal = send(vpn);
@@ -63,9 +64,8 @@ record DrainAtLimit(List<String> queues) implements Step {
             progress = commitNo != world.lastCommitNo();
         }
         for (String queue : queues) {
-            EndpointDispatch dispatch = world.deployment
-                    .core()
-                    .dispatchOf(world.deployment.core().endpoint(QUEUE, queue));
+            EndpointDispatch dispatch =
+                    world.deployment.core().dispatchOf(world.deployment.core().endpoint(QUEUE, queue));
             long left = world.deployment.core().holdings(dispatch.config()).total() - dispatch.held();
             Violation.check(left == 0, "never drained", "%d messages still wait on '%s'", left, queue);
         }
@@ -79,7 +79,8 @@ record DrainAtLimit(List<String> queues) implements Step {
 
     private @Nullable Rejected send(MessageVpn vpn) {
         for (String queue : queues) {
-            if (vpn.commit(WorkUnit.publishing(TestVpn.message(queue, "x".repeat(5_000)))) instanceof Rejected rejected) {
+            if (vpn.commit(WorkUnit.publishing(TestVpn.message(queue, "x".repeat(5_000))))
+                    instanceof Rejected rejected) {
                 return rejected;
             }
         }

@@ -10,9 +10,9 @@ import java.util.Locale;
 public enum AlarmCode {
     MESSAGES_HELD(
             "endpoint",
-            "Messages are held because they are corrupt, or their dead message queue is missing, disabled or full. Expired messages are also held while `heap-filling` refuses sends to their endpoint.",
+            "Messages are held because they are corrupt, or their dead message queue is missing, disabled or full. Expired messages are also held while the server has no heap for more dead letters.",
             "Check `heldReason` on the messages in state `held`. Create, enable or drain the dead message"
-                    + " queue, and they move automatically. Corrupt messages can only be deleted."),
+                    + " queue, and they move automatically. If the heap is the reason, follow `heap-filling`. Corrupt messages can only be deleted."),
     DEAD_MESSAGE_QUEUE_FILLING(
             "queue",
             "A dead message queue uses more than 80 % of its quota, not counting the part that `spoolReservePercent` reserves.",
@@ -278,7 +278,7 @@ public enum AlarmCode {
     HEAP_FILLING(
             "VPN",
             "Backlogs, keys and subjects take more than 80 % of the heap that `reprise.engine.backlogMemory` allows. At 100 %, sends to the large holders are refused.",
-            "Consume or delete the messages and dead letters of the holder that the detail names, or restart the server with the heap that the detail gives.");
+            "Make room as the detail says, or restart the server with the heap that the detail gives.");
 
     private final String scope;
     private final String text;

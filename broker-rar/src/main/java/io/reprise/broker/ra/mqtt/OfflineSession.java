@@ -81,7 +81,8 @@ record OfflineSession(SessionStore store, SessionQueues queues) {
 
     /** Nobody can send a will again. One that has no room as a snapshot is therefore only delivered, and the outdated snapshot is deleted. */
     private void publishGuaranteed(Message will, SessionChange removal, VpnSpi vpn) {
-        CommitOutcome outcome = vpn.commit(store.fenced(WorkUnit.publishing(will).change(removal)));
+        CommitOutcome outcome =
+                vpn.commit(store.fenced(WorkUnit.publishing(will).change(removal)));
         if (will.retained()
                 && outcome instanceof CommitOutcome.Rejected rejected
                 && rejected.code() == ErrorCode.VPN_QUOTA_EXCEEDED) {

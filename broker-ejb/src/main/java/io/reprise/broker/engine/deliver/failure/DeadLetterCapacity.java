@@ -9,10 +9,12 @@ package io.reprise.broker.engine.deliver.failure;
  */
 public record DeadLetterCapacity(long freeBytes, long freeMessages, long maxMessageBytes, boolean deletesIneligible) {
     public boolean admits(long sizeBytes, boolean eligible) {
-        return (deletesIneligible && !eligible) || (freeMessages > 0 && sizeBytes <= Math.min(freeBytes, maxMessageBytes));
+        return (deletesIneligible && !eligible)
+                || (freeMessages > 0 && sizeBytes <= Math.min(freeBytes, maxMessageBytes));
     }
 
     DeadLetterCapacity minus(long messages, long sizeBytes) {
-        return new DeadLetterCapacity(freeBytes - sizeBytes, freeMessages - messages, maxMessageBytes, deletesIneligible);
+        return new DeadLetterCapacity(
+                freeBytes - sizeBytes, freeMessages - messages, maxMessageBytes, deletesIneligible);
     }
 }
