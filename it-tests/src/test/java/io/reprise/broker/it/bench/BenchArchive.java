@@ -2,12 +2,16 @@ package io.reprise.broker.it.bench;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 
 /** Builds the benchmark application. Both brokers get the same classes, and only the descriptors differ. */
 final class BenchArchive {
+    /** A pool of WildFly's default size. The server's own pool is enlarged for the beans with many sessions. */
+    static final String DEFAULT_SIZE_POOL = "bench-default-size";
+
     private final Peer peer;
     private final List<BenchBean> deployedBeans;
 
@@ -39,6 +43,9 @@ final class BenchArchive {
                         LogServlet.class,
                         MeasuringServlet.class,
                         PacedSender.class,
+FirstStageBean.class, ForwardingBean.class, SecondStageBean.class,
+ReplyingBean.class,
+WebRequests.class,
                         ReceiveCounter.class,
                         RelayingBean.class,
                         TimingBean.class,
@@ -87,7 +94,7 @@ final class BenchArchive {
                 """.formatted(
                         bean.queue(),
                         bean.type().getName(),
-                        bean == BenchBean.DUPS_OK ? "Bean" : "Container",
+                        bean.isTransacted() ? "Container" : "Bean",
                         text(bean.activation(peer)),
                         bean.type() == InsertingBean.class ? dataSourceReference() : "");
     }
@@ -118,6 +125,7 @@ final class BenchArchive {
     }
 
     private String jbossEjb3Xml() {
+        String pools = deployedBeans.stream().filter(BenchBean::hasDefaultSessions).map(BenchArchive::defaultSizePool).collect(Collectors.joining());
         return """
                 <jboss:ejb-jar xmlns:jboss="urn:jboss:jakartaee:1.0" xmlns="https://jakarta.ee/xml/ns/jakartaee"
                                xmlns:mdb="urn:resource-adapter-binding:2.0" version="4.0" impl-version="2.0">
@@ -126,8 +134,17 @@ final class BenchArchive {
                       <ejb-name>*</ejb-name>
                       <mdb:resource-adapter-name>%s</mdb:resource-adapter-name>
                     </mdb:resource-adapter-binding>
-                  </assembly-descriptor>
+                %s  </assembly-descriptor>
                 </jboss:ejb-jar>
-                """.formatted(peer.adapter());
+                """.formatted(peer.adapter(), pools);
+    }
+
+    private static String defaultSizePool(BenchBean bean) {
+        return """
+                    <pool:pool xmlns:pool="urn:ejb-pool:2.0">
+                      <ejb-name>%s</ejb-name>
+                      <pool:bean-instance-pool-ref>%s</pool:bean-instance-pool-ref>
+                    </pool:pool>
+                """.formatted(bean.queue(), DEFAULT_SIZE_POOL);
     }
 }

@@ -3,6 +3,7 @@ package io.reprise.broker.it.bench;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /** The deployed beans. Each has its own queue. */
 enum BenchBean {
@@ -16,11 +17,28 @@ enum BenchBean {
     SHARED(InsertingBean.class, 15, 1),
     XA_BATCH(InsertingBean.class, 15, 100),
     FORWARD(RelayingBean.class, 15, 1),
-    LATENCY(TimingBean.class, 15, 1);
+    LATENCY(TimingBean.class, 15, 1),
+    SINGLE_NO_TX(CountingBean.class, 1, 1),
+    AHEAD(CountingBean.class, 1, 1),
+    AHEAD_NO_TX(CountingBean.class, 1, 1),
+    DEFAULT(CountingBean.class),
+    DEFAULT_NO_TX(CountingBean.class),
+    DEFAULT_LATENCY(TimingBean.class),
+    FIRST_STAGE(FirstStageBean.class),
+    SECOND_STAGE(SecondStageBean.class),
+    REPLY(ReplyingBean.class);
+
+    private static final int UNSET = 0;
+    private static final int ARTEMIS_DEFAULT_SESSIONS = 15;
 
     private final Class<?> type;
     private final int sessions;
     private final int messagesPerTransaction;
+
+    /** A bean that leaves its sessions and its pool to the server. */
+    BenchBean(Class<?> type) {
+        this(type, UNSET, 1);
+    }
 
     BenchBean(Class<?> type, int sessions, int messagesPerTransaction) {
         this.type = type;
@@ -36,17 +54,31 @@ enum BenchBean {
         return sessions;
     }
 
+    boolean hasDefaultSessions() {
+        return sessions == UNSET;
+    }
+
+    boolean isTransacted() {
+        return !Set.of(DUPS_OK, SINGLE_NO_TX, AHEAD_NO_TX, DEFAULT_NO_TX).contains(this);
+    }
+
     String queue() {
         return "bench-" + name().toLowerCase(Locale.ROOT);
     }
 
     /** Enough senders that the sessions do not wait for them. */
     int senders() {
-        return Math.max(2, sessions * 4 / 3);
+        return Math.max(2, (hasDefaultSessions() ? ARTEMIS_DEFAULT_SESSIONS : sessions) * 4 / 3);
     }
 
     Map<String, String> activation(Peer peer) {
-        Map<String, String> properties = new HashMap<>(peer.activation(queue(), sessions));
+        Map<String, String> properties = new HashMap<>(peer.activation(queue()));
+        if (!hasDefaultSessions()) {
+            properties.put(peer.sessionsProperty(), String.valueOf(sessions));
+        }
+        if ((this == AHEAD || this == AHEAD_NO_TX) && peer == Peer.REPRISE) {
+            properties.put("maxUnconfirmedMessages", "256");
+        }
         if (peer == Peer.REPRISE) {
             properties.put("maxMessagesPerTransaction", String.valueOf(messagesPerTransaction));
         }

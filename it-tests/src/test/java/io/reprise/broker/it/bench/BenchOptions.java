@@ -1,11 +1,14 @@
 package io.reprise.broker.it.bench;
 
 import io.reprise.broker.it.database.MariaDbSettings;
+import io.reprise.broker.it.suite.BrokerEar;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -106,6 +109,15 @@ record BenchOptions(
         return Boolean.getBoolean("bench.journalStore");
     }
 
+    /** {@code bench.controlEar}: the EAR of another release, which runs the same rows in a second server. */
+    static Optional<Path> controlEar() {
+        Optional<Path> ear = Optional.ofNullable(System.getProperty("bench.controlEar")).map(Path::of);
+        if (ear.isPresent() && !(Files.isRegularFile(ear.get()) && ear.get().endsWith(BrokerEar.NAME))) {
+            throw new IllegalArgumentException("bench.controlEar must be a file called " + BrokerEar.NAME + ", but is " + ear.get());
+        }
+        return ear;
+    }
+
     /** Touching the heap in advance keeps page faults out of the measurements. */
     static String[] serverJavaOptions() {
         return new String[] {"-Xms2g", "-Xmx2g", "-XX:+AlwaysPreTouch", "-XX:+UseTransparentHugePages"};
@@ -132,7 +144,11 @@ record BenchOptions(
     }
 
     boolean selects(String row) {
-        return rows.isEmpty() || rows.stream().anyMatch(exact ? row::equals : row::startsWith);
+        return rows.isEmpty() || rows.stream().anyMatch(name -> matches(name, row));
+    }
+
+    boolean matches(String nameOrPrefix, String row) {
+        return exact ? row.equals(nameOrPrefix) : row.startsWith(nameOrPrefix);
     }
 
     private static List<String> list(String property) {

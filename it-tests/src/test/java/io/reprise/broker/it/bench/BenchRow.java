@@ -35,7 +35,7 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
                                 .flatMap(rows -> rows)
                                 .filter(row -> options.selects(row.name)
                                         || options.rows().contains("compared")),
-                        Stream.concat(variants(), upperBounds()).filter(row -> options.selects(row.name)))
+                        Stream.of(DefaultRows.all(), variants(), upperBounds()).flatMap(rows -> rows).filter(row -> options.selects(row.name)))
                 .toList();
     }
 
@@ -59,7 +59,7 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
                         "mdb-15-latency-1000",
                         "Send to bean at 1,000/s",
                         Kind.LATENCY,
-                        workloads -> workloads.latencyAt(1_000)),
+                        workloads -> workloads.latencyAt(1_000, Traffic.to(BenchBean.LATENCY))),
                 rate(
                         "mdb-45",
                         "Transacted bean, 45 sessions",
@@ -79,11 +79,11 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
                 rate(
                         "mdb-15-batch",
                         "Backlog; opt-in batches of 100, Artemis unbatched",
-                        workloads -> workloads.drain(BenchBean.BATCH)),
+                        workloads -> workloads.drain(Traffic.to(BenchBean.BATCH))),
                 rate(
                         "mdb-15-xa-batch",
                         "Backlog, XA; opt-in batches of 100, Artemis unbatched",
-                        workloads -> workloads.drain(BenchBean.XA_BATCH)),
+                        workloads -> workloads.drain(Traffic.to(BenchBean.XA_BATCH))),
                 rate(
                         "mdb-15-forward",
                         "Bean receives and forwards",
@@ -148,8 +148,8 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
                 publish(64, PUBLISH_QUEUE),
                 batch(1, PUBLISH_QUEUE),
                 batch(4, PUBLISH_QUEUE),
-                rate("backlog-15", "Backlog, 15 sessions", workloads -> workloads.drain(BenchBean.STANDARD)),
-                rate("backlog-45", "Backlog, 45 sessions", workloads -> workloads.drain(BenchBean.WIDE)),
+                rate("backlog-15", "Backlog, 15 sessions", workloads -> workloads.drain(STANDARD)),
+                rate("backlog-45", "Backlog, 45 sessions", workloads -> workloads.drain(Traffic.to(BenchBean.WIDE))),
                 withReplayLog("publish-16", publish(16, PUBLISH_QUEUE).measurement),
                 withReplayLog("publish-64", publish(64, PUBLISH_QUEUE).measurement),
                 withReplayLog("batch-1", batch(1, PUBLISH_QUEUE).measurement),

@@ -73,7 +73,18 @@ final class BenchServer implements AutoCloseable {
         return start(folder, options, options.environment(), Map.of());
     }
 
+    /** Starts a second server and database, with another release of the broker. */
+    static BenchServer startControl(Path folder, BenchOptions options, Path ear)
+            throws IOException, SQLException, InterruptedException {
+        return start(folder.resolve("control"), options, options.environment(), Map.of(), ear);
+    }
+
     static BenchServer start(Path folder, BenchOptions options, Environment environment, Map<String, String> properties)
+            throws IOException, SQLException, InterruptedException {
+        return start(folder, options, environment, properties, BrokerEar.file());
+    }
+
+    private static BenchServer start(Path folder, BenchOptions options, Environment environment, Map<String, String> properties, Path ear)
             throws IOException, SQLException, InterruptedException {
         Delays.setAdded(false);
         EmbeddedMariaDb database =
@@ -102,7 +113,7 @@ final class BenchServer implements AutoCloseable {
         boolean done = false;
         try {
             server.start();
-            started.deploy(options);
+            started.deploy(options, ear);
             started.switchTo(environment);
             done = true;
             return started;
@@ -118,7 +129,7 @@ final class BenchServer implements AutoCloseable {
         return new ApplicationDatasource(name, kind, jdbcUrl(database), database.user(), database.password());
     }
 
-    private void deploy(BenchOptions options) throws IOException, SQLException, InterruptedException {
+    private void deploy(BenchOptions options, Path ear) throws IOException, SQLException, InterruptedException {
         try (Connection connection = database.connect();
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE DATABASE orders");
@@ -129,6 +140,7 @@ final class BenchServer implements AutoCloseable {
         artemis().run();
         artemis().listenOn(artemisPort);
         xaDataSources().forEach(this::tuneDataSource);
+        addDefaultSizePool();
         if (BenchOptions.usesJournalStore()) {
             useJournalStore();
         }
@@ -137,7 +149,7 @@ final class BenchServer implements AutoCloseable {
         }
         server.stop();
         server.start();
-        server.management().deploy(BrokerEar.file());
+        server.management().deploy(ear);
         client().awaitReady(READY_TIMEOUT);
         if (FullLog.isSelected()) {
             new FullLog(this).configure();
@@ -153,6 +165,13 @@ final class BenchServer implements AutoCloseable {
         if (FullLog.isSelected()) {
             new FullLog(this).fill();
         }
+    }
+
+    private void addDefaultSizePool() {
+        ModelNode add = Operations.createAddOperation(Operations.createAddress(
+                "subsystem", "ejb3", "strict-max-bean-instance-pool", BenchArchive.DEFAULT_SIZE_POOL));
+        add.get("derive-size").set("from-cpu-count");
+        server.management().call(add);
     }
 
     /** Both brokers share the transaction manager. */

@@ -5,9 +5,11 @@ import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The main class of {@code mvn -Pbench verify}. It runs the same sender and bean alternately against Reprise and the
@@ -24,13 +26,15 @@ public final class BrokerBenchmark {
     private final Report report;
     private final BenchOptions options;
     private final BenchServer server;
+    private final List<BenchServer> servers;
     private final Workloads reprise;
 
-    private BrokerBenchmark(BenchOptions options, BenchServer server, Report report) {
+    private BrokerBenchmark(BenchOptions options, BenchServer server, @Nullable BenchServer control, Report report) {
         this.options = options;
         this.server = server;
+        this.servers = control == null ? List.of(server) : List.of(server, control);
         this.report = report;
-        this.comparison = new Comparison(server, options, report, FOLDER);
+        this.comparison = new Comparison(server, control, options, report, FOLDER);
         this.reprise = new Workloads(server, options, Peer.REPRISE);
     }
 
@@ -48,7 +52,10 @@ public final class BrokerBenchmark {
                         .toList(),
                 options.profiled(),
                 "bench.profile");
-        options.repeats().forEach(repeat -> requireSelected(rows, repeat.rows(), repeat.option()));
+        options.repeats().forEach(repeat -> requireSelected(rows, repeated(repeat, options), repeat.option()));
+        if (BenchOptions.controlEar().isPresent() && (rows.isEmpty() || !options.peers().contains(Peer.REPRISE))) {
+            throw new IllegalArgumentException("bench.controlEar needs a row of the main server, and Reprise in bench.peers");
+        }
         Report report = new Report("Artemis");
         try {
             runAll(options, report);
@@ -64,6 +71,17 @@ public final class BrokerBenchmark {
         if (!selected.containsAll(names)) {
             throw new IllegalArgumentException(option + " may name only these selected rows: " + selected);
         }
+    }
+
+    /** Returns the rows that a repeat names. A whole name stands for that row alone, and any other for the rows that begin with it. */
+    private static List<String> repeated(BenchOptions.Repeat repeat, BenchOptions options) {
+        List<String> selected = BenchRow.selected(options).stream().map(BenchRow::name).toList();
+        return repeat.rows().stream()
+                .flatMap(name -> {
+                    List<String> matching = selected.stream().filter(row -> options.matches(name, row)).toList();
+                    return selected.contains(name) || matching.isEmpty() ? Stream.of(name) : matching.stream();
+                })
+                .toList();
     }
 
     private static void runAll(BenchOptions options, Report report) throws Exception {
@@ -87,14 +105,19 @@ public final class BrokerBenchmark {
                 || MqttBenchmark.isSelected(options)
                 || options.selects(IdleConnections.ROW)
                 || options.selects(IdleCpu.ROW)) {
-            try (BenchServer server = BenchServer.start(FOLDER, options)) {
-                new BrokerBenchmark(options, server, report).run();
+            try (BenchServer control = startControl(options); BenchServer server = BenchServer.start(FOLDER, options)) {
+                new BrokerBenchmark(options, server, control, report).run();
             }
         }
         if (!ReplayBenchmark.selected(options).isEmpty()) {
             ReplayBenchmark.run(options, FOLDER, report);
         }
         ClusterBenchmark.run(options, FOLDER, report);
+    }
+
+    private static @Nullable BenchServer startControl(BenchOptions options) throws Exception {
+        Optional<Path> ear = BenchOptions.controlEar();
+        return ear.isEmpty() ? null : BenchServer.startControl(FOLDER, options, ear.get());
     }
 
     private void run() throws Exception {
@@ -108,12 +131,12 @@ public final class BrokerBenchmark {
             }
         }
         if (replaysFullLog(options)) {
-            List<BenchRow> replay = List.of(new FullLog(server).replayRow());
-            new Rounds(server, options).run(round -> comparison.runRound(replay, round));
+            List<BenchRow> replay = List.of(FullLog.replayRow());
+            new Rounds(servers, options).run(round -> comparison.runRound(replay, round));
         }
         List<BenchRow> rows = BenchRow.selected(options);
         if (!rows.isEmpty()) {
-            new Rounds(server, options).run(round -> comparison.runRound(rows, round));
+            new Rounds(servers, options).run(round -> comparison.runRound(rows, round));
         }
         if (MqttBenchmark.isSelected(options)) {
             MqttBenchmark.run(server, options, FOLDER);
@@ -145,11 +168,13 @@ public final class BrokerBenchmark {
     }
 
     private void repeat(BenchOptions.Repeat repeat) throws Exception {
-        server.switchTo(options.environment().plus(repeat.added()));
+        for (BenchServer each : servers) {
+            each.switchTo(options.environment().plus(repeat.added()));
+        }
         printEnvironment();
         List<BenchRow> rows =
-                named(repeat.rows()).stream().map(row -> row.in(repeat.added())).toList();
-        new Rounds(server, options).runAgain(round -> comparison.runRound(rows, round));
+                named(repeated(repeat, options)).stream().map(row -> row.in(repeat.added())).toList();
+        new Rounds(servers, options).runAgain(round -> comparison.runRound(rows, round));
     }
 
     private void printEnvironment() throws Exception {

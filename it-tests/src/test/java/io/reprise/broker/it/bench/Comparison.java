@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Measures rows on the brokers in turn, and records the results. Not thread-safe. */
 final class Comparison {
@@ -19,14 +20,21 @@ final class Comparison {
     private final List<Duration> journalTimeouts;
     private final BenchServer server;
     private final Report report;
+    private final Report againstControl = new Report("Control");
     private final Path folder;
+    private final boolean hasControl;
 
-    Comparison(BenchServer server, BenchOptions options, Report report, Path folder) {
+    /** @param control a server with another release, which {@code control.md} compares with this one */
+    Comparison(BenchServer server, @Nullable BenchServer control, BenchOptions options, Report report, Path folder) {
         this.server = server;
+        this.hasControl = control != null;
         this.report = report;
         this.folder = folder;
         journalTimeouts = options.artemisJdbc() ? List.of() : ArtemisSetup.journalTimeouts();
         options.peers().forEach(peer -> brokers.add(new Workloads(server, options, peer)));
+        if (control != null) {
+            brokers.add(new Workloads(control, options, Peer.REPRISE));
+        }
     }
 
     /** The brokers take turns going first. */
@@ -49,14 +57,22 @@ final class Comparison {
         }
         try {
             if (isReprise || journalTimeouts.isEmpty()) {
-                measure(row, broker, round, broker.peer().label());
+                measure(row, broker, round, label(broker));
             } else {
                 runOnJournal(row, broker, round);
             }
         } catch (Exception failure) {
             failedRows.add(row.name());
-            System.out.printf("%s failed on %s: %s%n", row.name(), broker.peer().label(), failure);
+            System.out.printf("%s failed on %s: %s%n", row.name(), label(broker), failure);
         }
+    }
+
+    private String label(Workloads broker) {
+        return isControl(broker) ? "control" : broker.peer().label();
+    }
+
+    private boolean isControl(Workloads broker) {
+        return !broker.server().equals(server);
     }
 
     private void runOnJournal(BenchRow row, Workloads artemis, int round) throws Exception {
@@ -77,25 +93,36 @@ final class Comparison {
 
     private Sample measure(BenchRow row, Workloads broker, int round, String label) throws Exception {
         boolean binlog = server.environment().binlog();
-        long bytesBefore = binlog ? server.binlogBytes() : 0;
+        long bytesBefore = binlog ? broker.server().binlogBytes() : 0;
         Sample sample = broker.measure(row);
         sample.print(round, row.name(), label);
         if (round != Rounds.WARM_UP) {
-            record(row, broker.peer() == Peer.REPRISE, sample);
+            record(row, broker, sample);
             if (binlog) {
-                System.out.printf("The binary log grew by %,d B%n", server.binlogBytes() - bytesBefore);
+                System.out.printf("The binary log grew by %,d B%n", broker.server().binlogBytes() - bytesBefore);
             }
         }
         return sample;
     }
 
-    private void record(BenchRow row, boolean isReprise, Sample sample) throws IOException {
+    private void record(BenchRow row, Workloads broker, Sample sample) throws IOException {
+        boolean isReprise = broker.peer() == Peer.REPRISE;
+        if (!isControl(broker)) {
+            add(report, row, isReprise, sample);
+            report.write(folder, "summary");
+        }
+        if (hasControl && isReprise) {
+            add(againstControl, row, !isControl(broker), sample);
+            againstControl.write(folder, "control");
+        }
+    }
+
+    private static void add(Report report, BenchRow row, boolean isReprise, Sample sample) {
         if (row.kind() != BenchRow.Kind.LATENCY) {
             report.addRate(row.name(), row.workload(), isReprise, sample);
         }
         if (row.kind() == BenchRow.Kind.LATENCY || row.kind() == BenchRow.Kind.RATE_AND_LATENCY) {
             report.addLatency(row.name(), row.workload(), isReprise, sample);
         }
-        report.write(folder, "summary");
     }
 }

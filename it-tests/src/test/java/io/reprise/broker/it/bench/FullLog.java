@@ -70,12 +70,12 @@ final class FullLog {
     }
 
     /** Returns the row that replays what {@link #fill} has logged. It must run before any other. */
-    BenchRow replayRow() {
+    static BenchRow replayRow() {
         return new BenchRow(
                 REPLAY_ROW,
                 "Replay of single commits to a transacted bean",
                 BenchRow.Kind.UNPAIRED,
-                workloads -> workloads.replayLogged(BenchBean.STANDARD, statistic("spooledMsgCount")));
+                workloads -> workloads.replayLogged(BenchBean.STANDARD, new FullLog(workloads.server()).statistic("spooledMsgCount")));
     }
 
     private long statistic(String name) {

@@ -20,13 +20,19 @@ public class InsertingBean implements MessageListener {
 
     @Override
     public void onMessage(Message message) {
-        try (Connection connection = orders.getConnection();
-                PreparedStatement insert = connection.prepareStatement(INSERT)) {
-            insert.setLong(1, System.currentTimeMillis());
-            insert.executeUpdate();
+        try {
+            insertInto(orders);
         } catch (SQLException failure) {
             throw new EJBException(failure);
         }
         ReceiveCounter.INSTANCE.add();
+    }
+
+    static void insertInto(DataSource orders) throws SQLException {
+        try (Connection connection = orders.getConnection();
+                PreparedStatement insert = connection.prepareStatement(INSERT)) {
+            insert.setLong(1, System.currentTimeMillis());
+            insert.executeUpdate();
+        }
     }
 }

@@ -3,20 +3,21 @@ package io.reprise.broker.it.bench;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.jms.ConnectionFactory;
-import jakarta.jms.Destination;
-import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import jakarta.transaction.UserTransaction;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import javax.naming.InitialContext;
+import javax.naming.NamingException;
 import javax.sql.DataSource;
 
 /** Runs the server-side part of a {@link Workloads workload}, and responds with a {@link LoadResult#line}. */
@@ -29,6 +30,9 @@ public class MeasuringServlet extends HttpServlet {
 
     @Resource
     private transient ManagedThreadFactory threads;
+
+    @Resource
+    private transient UserTransaction transaction;
 
     @Override
     protected synchronized void doGet(HttpServletRequest request, HttpServletResponse response)
@@ -50,17 +54,21 @@ public class MeasuringServlet extends HttpServlet {
         String destination = request.getParameter("destination");
         int messages = intParameter(request, "messages");
         int bodyBytes = intParameter(request, "bytes");
-        Callable<Sender> sender = () -> new Sender(factory, destination, messages, bodyBytes);
+        int deliveryMode = intParameter(request, "deliveryMode");
+        Callable<Sender> sender = () -> new Sender(factory, destination, messages, bodyBytes).withDeliveryMode(deliveryMode);
+        Supplier<WebRequests> requests = () -> new WebRequests(factory, destination, bodyBytes, deliveryMode);
         String action = request.getParameter("action");
         return switch (action) {
             case "send" -> load.run(threads, sender::call);
-            case "context" -> load.run(threads, () -> contextPerSend(destination, bodyBytes));
+            case "context" -> load.run(threads, () -> requests.get().sending());
+            case "insert" -> {
+                DataSource orders = dataSource(request.getParameter("dataSource"));
+                yield load.run(threads, () -> requests.get().insertingAndSending(transaction, orders));
+            }
+            case "request" -> load.run(threads, () -> requests.get().requesting());
             case "deliver" -> deliver(load, sender::call, intParameter(request, "ahead"));
             case "table" -> {
-                // Not injected, because the cluster's nodes have no such datasource.
-                @SuppressWarnings("BanJNDI") // The name is a constant.
-                DataSource jobs = InitialContext.doLookup("java:jboss/datasources/" + TableQueue.DATASOURCE);
-                TableQueue table = new TableQueue(jobs, bodyBytes);
+                TableQueue table = new TableQueue(dataSource(TableQueue.DATASOURCE), bodyBytes);
                 yield table.withWorkers(
                         intParameter(request, "workers"),
                         threads,
@@ -77,18 +85,10 @@ public class MeasuringServlet extends HttpServlet {
         };
     }
 
-    private Load.Step contextPerSend(String queue, int bodyBytes) {
-        byte[] body = new byte[bodyBytes];
-        Destination destination;
-        try (JMSContext context = factory.createContext()) {
-            destination = context.createQueue(queue);
-        }
-        return () -> {
-            try (JMSContext context = factory.createContext()) {
-                context.createProducer().send(destination, body);
-            }
-            return 1;
-        };
+    /** A datasource is not injected, because the cluster's nodes have none. */
+    @SuppressWarnings("BanJNDI") // Only the benchmark's own names, on its own server.
+    private static DataSource dataSource(String name) throws NamingException {
+        return InitialContext.doLookup("java:jboss/datasources/" + name);
     }
 
     private LoadResult pace(Load load, Callable<Sender> sender, int perSecond) throws Exception {

@@ -44,25 +44,16 @@ enum Peer {
     }
 
     /** Returns the activation properties of a bean on the given queue. */
-    Map<String, String> activation(String queue, int sessions) {
+    Map<String, String> activation(String queue) {
         return switch (this) {
-            case REPRISE ->
-                Map.of(
-                        "destinationType",
-                        "jakarta.jms.Queue",
-                        "destination",
-                        queue,
-                        "maxSession",
-                        String.valueOf(sessions));
-            case ARTEMIS ->
-                Map.of(
-                        "destinationType",
-                        "jakarta.jms.Queue",
-                        "destinationLookup",
-                        ArtemisSetup.jndiName(queue),
-                        "maxSession",
-                        String.valueOf(sessions));
-            case BROKERLESS -> Map.of("sessions", String.valueOf(sessions));
+            case REPRISE -> Map.of("destinationType", "jakarta.jms.Queue", "destination", queue);
+            case ARTEMIS -> Map.of("destinationType", "jakarta.jms.Queue", "destinationLookup", ArtemisSetup.jndiName(queue));
+            case BROKERLESS -> Map.of();
         };
+    }
+
+    /** Returns the activation property that sets a bean's number of sessions. */
+    String sessionsProperty() {
+        return this == BROKERLESS ? "sessions" : "maxSession";
     }
 }

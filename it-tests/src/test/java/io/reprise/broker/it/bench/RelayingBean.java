@@ -1,34 +1,18 @@
 package io.reprise.broker.it.bench;
 
-import jakarta.annotation.Resource;
-import jakarta.ejb.EJBException;
-import jakarta.jms.ConnectionFactory;
-import jakarta.jms.Destination;
-import jakarta.jms.JMSContext;
-import jakarta.jms.JMSException;
 import jakarta.jms.Message;
-import jakarta.jms.MessageListener;
-import org.jspecify.annotations.Nullable;
 
-/** Sends each body to another queue in the delivery's transaction. */
-public class RelayingBean implements MessageListener {
+/** Counts the messages that it forwards to a queue without a consumer. */
+public class RelayingBean extends ForwardingBean {
     static final String TARGET = "bench-forwarded";
 
-    @Resource(name = "jms/factory")
-    private ConnectionFactory factory;
-
-    private @Nullable Destination target;
+    public RelayingBean() {
+        super(TARGET);
+    }
 
     @Override
     public void onMessage(Message message) {
-        try (JMSContext context = factory.createContext()) {
-            if (target == null) {
-                target = context.createQueue(TARGET);
-            }
-            context.createProducer().send(target, message.getBody(byte[].class));
-        } catch (JMSException failure) {
-            throw new EJBException(failure);
-        }
+        super.onMessage(message);
         ReceiveCounter.INSTANCE.add();
     }
 }

@@ -1,17 +1,22 @@
 package io.reprise.broker.it.bench;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 
 /**
  * Repeats a round of measurements. The first ones are discarded, until the server's JIT compiler is nearly idle for a
  * whole round: on two cores it takes minutes to compile both brokers, and takes their CPU meanwhile.
  */
-record Rounds(BenchServer server, BenchOptions options) {
+record Rounds(List<BenchServer> servers, BenchOptions options) {
     /** The number of a round that is discarded. */
     static final int WARM_UP = 0;
 
     private static final double WARM_PERCENT = 10;
+
+    Rounds(BenchServer server, BenchOptions options) {
+        this(List.of(server), options);
+    }
 
     interface Round {
         void run(int number) throws Exception;
@@ -39,10 +44,10 @@ record Rounds(BenchServer server, BenchOptions options) {
     /** Returns the percentage of the round during which the JIT compiler was at work. */
     private double run(Round round, int number) throws Exception {
         long startNanos = System.nanoTime();
-        Duration before = server.compilationTime();
+        Duration before = compilationTime();
         round.run(number);
         long nanos = System.nanoTime() - startNanos;
-        double compiling = 100.0 * server.compilationTime().minus(before).toNanos() / nanos;
+        double compiling = 100.0 * compilationTime().minus(before).toNanos() / nanos;
         System.out.printf(
                 Locale.ROOT,
                 "round %d took %.0f s; the JIT compiler ran for %.0f %%%n",
@@ -50,5 +55,9 @@ record Rounds(BenchServer server, BenchOptions options) {
                 nanos / 1e9,
                 compiling);
         return compiling;
+    }
+
+    private Duration compilationTime() {
+        return servers.stream().map(BenchServer::compilationTime).reduce(Duration.ZERO, Duration::plus);
     }
 }

@@ -45,6 +45,12 @@ final class Sender implements Load.Step {
         producer.setDeliveryMode(jakarta.jms.DeliveryMode.PERSISTENT);
     }
 
+    /** Replaces the default, which is persistent. */
+    Sender withDeliveryMode(int deliveryMode) throws JMSException {
+        producer.setDeliveryMode(deliveryMode);
+        return this;
+    }
+
     /** Writes a timestamp at the start of all following bodies. */
     void stamp(long nanos) {
         ByteBuffer.wrap(body).putLong(nanos);

@@ -39,6 +39,10 @@ final class Workloads {
         return new Workloads(server, options.withWindow(options.window().dividedBy(divisor)), peer, lastRates);
     }
 
+    BenchServer server() {
+        return server;
+    }
+
     Peer peer() {
         return peer;
     }
@@ -67,6 +71,16 @@ final class Workloads {
 
     Sample sendWithContexts(Traffic traffic) throws Exception {
         return timed(peer, "context", traffic);
+    }
+
+    Sample insertAndSend(Traffic traffic) throws Exception {
+        Sample sample = timed(peer, "insert&dataSource=" + peer.dataSource(), traffic);
+        requireMessages(traffic.destination());
+        return sample;
+    }
+
+    Sample request(Traffic traffic) throws Exception {
+        return timed(peer, "request", traffic);
     }
 
     Sample post(Traffic traffic) throws Exception {
@@ -99,15 +113,19 @@ final class Workloads {
     }
 
     Sample deliverInserting(BenchBean bean) throws Exception {
-        return timed(peer, "deliver&ahead=" + aheadOfInserts(), Traffic.to(bean));
+        return timed(peer, "deliver&ahead=" + aheadOfSlowBeans(), Traffic.to(bean));
+    }
+
+    Sample deliverThroughPipeline(BenchBean firstStage) throws Exception {
+        return timed(peer, "deliver&ahead=" + aheadOfSlowBeans(), Traffic.to(firstStage));
     }
 
     Sample tableInsteadOf(BenchBean bean) throws Exception {
-        return timed(peer, "table&workers=" + bean.sessions() + "&ahead=" + aheadOfInserts(), Traffic.to(bean));
+        return timed(peer, "table&workers=" + bean.sessions() + "&ahead=" + aheadOfSlowBeans(), Traffic.to(bean));
     }
 
     /** With the full lead, senders would pause for most of a measurement of these slow rows. */
-    private int aheadOfInserts() {
+    private int aheadOfSlowBeans() {
         return Math.max(1, options.ahead() / 4);
     }
 
@@ -125,29 +143,30 @@ final class Workloads {
         Traffic standard = Traffic.to(BenchBean.STANDARD);
         Double known = lastRates.get(standard);
         double fullLoad = known != null ? known : deliver(standard).perSecond();
-        return latencyAt(Math.max(1, Math.round(fullLoad / 2)));
+        return latencyAt(Math.max(1, Math.round(fullLoad / 2)), Traffic.to(BenchBean.LATENCY));
     }
 
-    Sample latencyAt(long perSecond) throws Exception {
-        return timed(peer, "pace&rate=" + perSecond, Traffic.to(BenchBean.LATENCY));
+    Sample latencyAt(long perSecond, Traffic traffic) throws Exception {
+        return timed(peer, "pace&rate=" + perSecond, traffic);
     }
 
     /** Fills a paused queue with about one window's worth of messages, and times the bean until the queue is empty. */
-    Sample drain(BenchBean bean) throws Exception {
-        Traffic traffic = Traffic.to(bean).inTransactions();
+    Sample drain(Traffic toBean) throws Exception {
+        String queue = toBean.destination();
+        Traffic traffic = toBean.inTransactions();
         double wanted = Math.max(
                 MIN_BACKLOG,
                 lastRates.getOrDefault(traffic, 0.0) * options.window().toMillis() / 1e3);
         int count = (int) Math.ceil(Math.min(MAX_BACKLOG, wanted) / traffic.messagesPerCommit())
                 * traffic.messagesPerCommit();
-        server.setPaused(peer, bean.queue(), true);
+        server.setPaused(peer, queue, true);
         measureInServer(peer, "fill&count=" + count, traffic);
         Sample sample = Sample.of(count, () -> {
-            server.setPaused(peer, bean.queue(), false);
+            server.setPaused(peer, queue, false);
             measureInServer(peer, "await&count=" + count, traffic);
             return Awaitility.await("the last commits")
                     .pollInterval(Duration.ofMillis(1))
-                    .until(() -> server.depth(peer, bean.queue()), depth -> depth == 0);
+                    .until(() -> server.depth(peer, queue), depth -> depth == 0);
         });
         lastRates.put(traffic, sample.perSecond());
         return sample;
