@@ -13,8 +13,19 @@ import java.util.function.Consumer;
  * @param apply updates the in-memory configuration on the committer thread, after the entry is stored
  */
 public record ConfigurationPlan(List<Effect> effects, Consumer<ConfigurationWrites> write, Runnable apply) {
+    private static final Consumer<ConfigurationWrites> NO_ENTITIES = writes -> {};
+
     /** A plan that changes nothing. */
     public static final ConfigurationPlan NOTHING = new ConfigurationPlan(List.of(), writes -> {}, () -> {});
+
+    /** Returns a plan that writes only its entry, which needs no transaction [LOG.md L1]. */
+    public static ConfigurationPlan withoutEntities(List<Effect> effects, Runnable apply) {
+        return new ConfigurationPlan(effects, NO_ENTITIES, apply);
+    }
+
+    boolean hasEntities() {
+        return !write.equals(NO_ENTITIES);
+    }
 
     /** Combines plans into one change that runs them in the given order. */
     public static ConfigurationPlan all(List<ConfigurationPlan> parts) {

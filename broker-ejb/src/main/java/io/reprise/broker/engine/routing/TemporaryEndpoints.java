@@ -9,6 +9,7 @@ import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
 import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.engine.store.ConfigurationWrites;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.delivery.TemporaryRequest.Queue;
@@ -26,19 +27,27 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The temporary endpoints of a VPN, which last at most until this server stops serving it. They are ordinary endpoints
  * with a reserved name, and are deleted when their last owner closes. Those left by a crash are hidden when the VPN is
  * recovered, and deleted by the first commit after that. Failed deletions are retried in the background. Thread-safe.
+ *
+ * <p>A request often has a queue of its own, so a queue is deleted by its log entry alone, which needs no transaction. Its row is deleted with the
+ * next creation, or in the background. After a crash, such a row is left over like any other.
  */
 public final class TemporaryEndpoints implements BackgroundTask {
     private static final System.Logger LOG = SafeLogger.of(TemporaryEndpoints.class);
+
+    /** Each is a statement for which the VPN's senders wait. */
+    private static final int MAX_ROWS_PER_COMMIT = 10;
 
     final TemporaryTopics topics = new TemporaryTopics();
 
@@ -48,6 +57,9 @@ public final class TemporaryEndpoints implements BackgroundTask {
 
     private final ConcurrentLinkedQueue<Owner> pendingReleases = new ConcurrentLinkedQueue<>();
     private volatile List<EndpointConfig> leftOver;
+
+    /** The writes that delete the rows of deleted queues. Each creation takes some, so they never outnumber the queues that existed at once. */
+    private final ConcurrentLinkedQueue<Consumer<ConfigurationWrites>> rowDeletions = new ConcurrentLinkedQueue<>();
 
     /**
      * @param leftOver the result of {@link #removeLeftOver}
@@ -139,9 +151,19 @@ public final class TemporaryEndpoints implements BackgroundTask {
         EndpointConfig existing = core.directory().byName(owner.kind, owner.name);
         if (existing != null) {
             requireSame(existing, settings, topics);
-            return new ConfigurationPlan(List.of(), writes -> {}, () -> addOwner(owner));
+            return ConfigurationPlan.withoutEntities(List.of(), () -> addOwner(owner));
         }
-        return plan(state, steps -> steps.create(owner.kind, owner.name, settings, topics), () -> addOwner(owner));
+        ConfigurationPlan creation = plan(state, steps -> steps.create(owner.kind, owner.name, settings, topics), () -> addOwner(owner));
+        return ConfigurationPlan.all(List.of(takeRowDeletions(), creation));
+    }
+
+    /** A failed deletion is not repeated, so that it cannot fail every creation. The next recovery finds the row. */
+    private ConfigurationPlan takeRowDeletions() {
+        List<Consumer<ConfigurationWrites>> taken = Stream.generate(rowDeletions::poll)
+                .limit(MAX_ROWS_PER_COMMIT)
+                .takeWhile(Objects::nonNull)
+                .toList();
+        return new ConfigurationPlan(List.of(), writes -> taken.forEach(deletion -> deletion.accept(writes)), () -> {});
     }
 
     private void addOwner(Owner owner) {
@@ -165,12 +187,19 @@ public final class TemporaryEndpoints implements BackgroundTask {
         EndpointConfig owned = core.directory().byName(owner.kind, owner.name);
         Set<Owner> currentOwners = owned == null ? Set.of() : owners.getOrDefault(owned.id(), Set.of());
         if (owned == null || !currentOwners.contains(owner)) {
-            return new ConfigurationPlan(List.of(), writes -> {}, () -> {});
+            return ConfigurationPlan.withoutEntities(List.of(), () -> {});
         }
         if (currentOwners.size() > 1) {
-            return new ConfigurationPlan(List.of(), writes -> {}, () -> currentOwners.remove(owner));
+            return ConfigurationPlan.withoutEntities(List.of(), () -> currentOwners.remove(owner));
         }
-        return plan(state, steps -> steps.delete(List.of(owned)), () -> owners.remove(owned.id()));
+        ConfigurationPlan deletion = plan(state, steps -> steps.delete(List.of(owned)), () -> owners.remove(owned.id()));
+        // A subscription's name can be used again, and its rows hold a topic and a selector.
+        return owned.kind() != EndpointKind.QUEUE
+                ? deletion
+                : ConfigurationPlan.withoutEntities(deletion.effects(), () -> {
+                    deletion.apply().run();
+                    rowDeletions.add(deletion.write());
+                });
     }
 
     private ConfigurationPlan plan(VpnState state, Consumer<EndpointSteps> step, Runnable afterCommit) {
@@ -191,6 +220,16 @@ public final class TemporaryEndpoints implements BackgroundTask {
             removeOwner(owner);
             pendingReleases.remove(owner);
         }
+        if (!rowDeletions.isEmpty()) {
+            core.requireDatabase();
+            core.configure(state -> takeRowDeletions()).await().orThrow();
+        }
+    }
+
+    /** Between two requests there is always one row, which the next creation deletes more cheaply. */
+    @Override
+    public boolean hasMore() {
+        return rowDeletions.stream().skip(1).findAny().isPresent();
     }
 
     /** One owner's handle on a temporary endpoint. */

@@ -62,23 +62,31 @@ final class CheckpointStore {
     }
 
     /**
-     * Writes a batch. The rows of deleted endpoints and dropped backlogs may be many, so they are deleted first, in
-     * separate transactions. This is safe because recovery ignores them, whether or not the rest of the batch is
-     * written.
+     * Writes a batch. The rows of deleted endpoints and dropped backlogs may be many, so they are deleted first, a limited number in each
+     * transaction. This is safe because recovery ignores them, whether or not the rest of the batch is written. Temporary queues have
+     * few rows or none, so all endpoints share their statements, and the last of them share the batch's transaction.
      */
     void write(CheckpointBatch batch) {
-        batch.deletedEndpoints().forEach(endpoint -> deleteRows(ENDPOINT_TABLES, endpoint, null));
-        batch.droppedBacklogs()
-                .forEach(backlog -> deleteRows(BACKLOG_TABLES, backlog.endpointId(), backlog.generation()));
-        writes.inTransaction(session -> session.doWork(connection -> {
-            for (Map.Entry<Class<?>, List<Object>> rows : byType(batch.upserts())) {
-                CheckpointTable.of(rows.getKey()).upsert(connection, rows.getValue());
-            }
-            for (Map.Entry<Class<?>, List<Object>> rows : byType(batch.deletes())) {
-                CheckpointTable.of(rows.getKey()).delete(connection, rows.getValue());
-            }
-            CheckpointTable.of(Checkpoint.class).upsert(connection, List.of(batch.checkpoint()));
-        }));
+        batch.droppedBacklogs().forEach(this::deleteBacklog);
+        boolean[] written = {false};
+        while (!written[0]) {
+            writes.inTransaction(session -> {
+                written[0] = batch.deletedEndpoints().isEmpty() || deleteSomeRows(session, ENDPOINT_TABLES, batch.deletedEndpoints(), null);
+                if (written[0]) {
+                    session.doWork(connection -> writeRows(connection, batch));
+                }
+            });
+        }
+    }
+
+    private static void writeRows(Connection connection, CheckpointBatch batch) throws SQLException {
+        for (Map.Entry<Class<?>, List<Object>> rows : byType(batch.upserts())) {
+            CheckpointTable.of(rows.getKey()).upsert(connection, rows.getValue());
+        }
+        for (Map.Entry<Class<?>, List<Object>> rows : byType(batch.deletes())) {
+            CheckpointTable.of(rows.getKey()).delete(connection, rows.getValue());
+        }
+        CheckpointTable.of(Checkpoint.class).upsert(connection, List.of(batch.checkpoint()));
     }
 
     private static Set<Map.Entry<Class<?>, List<Object>>> byType(List<Object> rows) {
@@ -88,27 +96,35 @@ final class CheckpointStore {
         return byType.entrySet();
     }
 
+    private void deleteBacklog(CheckpointBatch.DroppedBacklog backlog) {
+        boolean[] done = {false};
+        while (!done[0]) {
+            writes.inTransaction(session ->
+                    done[0] = deleteSomeRows(session, BACKLOG_TABLES, List.of(backlog.endpointId()), backlog.generation()));
+        }
+    }
+
     /**
-     * @param generation the backlog whose rows are deleted; null for all backlogs of the endpoint
+     * Returns whether no row is left.
+     *
+     * @param generation the backlog whose rows are deleted; null for all backlogs of the endpoints
      */
-    private void deleteRows(List<String> tables, long endpointId, @Nullable Integer generation) {
+    private boolean deleteSomeRows(StatelessSession session, List<String> tables, List<Long> endpointIds, @Nullable Integer generation) {
         for (String table : tables) {
-            int[] deleted = {ROWS_PER_DELETE};
-            while (deleted[0] == ROWS_PER_DELETE) {
-                writes.inTransaction(session -> {
-                    MutationQuery delete = session.createNativeMutationQuery("DELETE FROM " + table
-                                    + " WHERE vpn = :vpn AND endpoint_id = :endpoint"
-                                    + (generation == null ? "" : " AND generation = :generation") + " LIMIT "
-                                    + ROWS_PER_DELETE)
-                            .setParameter("vpn", vpn)
-                            .setParameter("endpoint", endpointId);
-                    if (generation != null) {
-                        delete.setParameter("generation", generation);
-                    }
-                    deleted[0] = delete.executeUpdate();
-                });
+            MutationQuery delete = session.createNativeMutationQuery("DELETE FROM " + table
+                            + " WHERE vpn = :vpn AND endpoint_id IN (:endpoints)"
+                            + (generation == null ? "" : " AND generation = :generation") + " LIMIT "
+                            + ROWS_PER_DELETE)
+                    .setParameter("vpn", vpn)
+                    .setParameterList("endpoints", endpointIds);
+            if (generation != null) {
+                delete.setParameter("generation", generation);
+            }
+            if (delete.executeUpdate() == ROWS_PER_DELETE) {
+                return false;
             }
         }
+        return true;
     }
 
     CheckpointHeader load(long tailCommitNo, Consumer<Object> rows) {

@@ -131,6 +131,23 @@ class TemporaryEndpointTest {
     }
 
     @Test
+    void theRowsOfClosedQueuesAreDeletedByTheNextCreationTheBackgroundTaskOrARestart() {
+        queue().close();
+        TemporaryEndpoint second = queue();
+        assertThat(storedNames()).filteredOn(EndpointName::isTemporary).containsExactly(second.name());
+
+        second.close();
+        broker.backgroundTasks.runAll();
+        assertThat(storedNames()).noneMatch(EndpointName::isTemporary);
+
+        queue().close();
+        broker = broker.restarted();
+        broker.awaitCommitter();
+        assertThat(names(EndpointKind.QUEUE)).isEmpty();
+        assertThat(storedNames()).noneMatch(EndpointName::isTemporary);
+    }
+
+    @Test
     void temporaryEndpointIsListedAndHasAQuota() {
         TemporaryEndpoint queue = queue();
         TemporaryEndpoint endpoint = subscription("t");

@@ -37,7 +37,7 @@ class L1OneStatementTest {
         }
     }
 
-    private static Map<String, Long> statementCounts(Connection observer) throws SQLException {
+    static Map<String, Long> statementCounts(Connection observer) throws SQLException {
         Map<String, Long> counts = new HashMap<>();
         try (Statement statement = observer.createStatement();
                 ResultSet rows = statement.executeQuery("SHOW GLOBAL STATUS LIKE 'Com\\_%'")) {
