@@ -23,7 +23,7 @@ public final class CommitCounters {
     final LongAdder duplicates = new LongAdder();
     final LongAdder unrouted = new LongAdder();
     final LongAdder commits = new LongAdder();
-    final LongAdder lost = new LongAdder();
+    public final LongAdder lost = new LongAdder();
     public final Meter logged = new Meter();
     public final Meter trimmed = new Meter();
     final LongAdder overQuota = new LongAdder();

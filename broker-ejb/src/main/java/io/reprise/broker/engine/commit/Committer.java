@@ -465,7 +465,8 @@ final class Committer implements Runnable {
         draft.include(operation, Outcomes.DONE);
         EntryHead head = head(draft);
         LogEntry entry = entry(head, draft.body());
-        AppendResult result = plan.hasEntities() ? store.appendWithConfiguration(entry, plan.write()) : store.append(entry);
+        AppendResult result =
+                plan.hasEntities() ? store.appendWithConfiguration(entry, plan.write()) : store.append(entry);
         return handleAppendResult(result, entry, head, draft, () -> {
             counters.committed(head, 0);
             plan.apply().run();

@@ -6,6 +6,9 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -17,9 +20,14 @@ import org.jspecify.annotations.Nullable;
  * first, and are bounded only by the deliveries in flight. Publishes are bounded in bytes ({@link IntakeCapacity}), so that publishers
  * block when the database cannot keep up. Direct messages to be stored have the lowest priority ({@link PromotionLane}).
  *
- * <p>Any thread may offer operations, and only the committer polls them. The queues are lock-free.
+ * <p>Any thread may offer operations, and only the committer polls them. The queues are lock-free. Nothing overtakes a send whose caller has
+ * already been answered ({@link EarlyAnswers}).
  */
 public final class Intake {
+    /** Bounds what a crash loses of the sends that were answered early, and how long they hold up a settlement. */
+    private static final int MAX_ANSWERED_EARLY_KIB = 512;
+
+    private final EarlyAnswers earlyAnswers = new EarlyAnswers();
     private final SettlementLane settlements = new SettlementLane();
     private final Queue<Operation> publishes = new ConcurrentLinkedQueue<>();
     private final PromotionLane promotions;
@@ -73,8 +81,38 @@ public final class Intake {
         enqueue(operation);
     }
 
+    /** Returns a number that changes with the configuration; empty while a change is queued or being stored. */
+    public OptionalLong configurationVersion() {
+        return earlyAnswers.configurationVersion();
+    }
+
+    /**
+     * Queues a publish whose sender is answered at once. It has no time-out, and a {@link #close} does not withdraw it.
+     *
+     * @param configurationVersion read before the send was found admissible
+     * @return false, without any effect, if the sender must wait for the committer instead
+     */
+    public boolean offerAnswered(Operation operation, long configurationVersion) {
+        synchronized (earlyAnswers) {
+            if (isClosed()
+                    || !earlyAnswers.isCurrent(configurationVersion)
+                    || !hasAmpleRoom()
+                    || capacity.usedKib() + operation.intakeKib() > MAX_ANSWERED_EARLY_KIB) {
+                return false;
+            }
+            operation.setAnsweredEarly();
+            capacity.overdraw(operation);
+            queued.incrementAndGet();
+            publishes.add(operation);
+            earlyAnswers.queued();
+        }
+        wake();
+        return true;
+    }
+
     private void enqueue(Operation operation) {
         operation.setTimeouts(timeouts);
+        earlyAnswers.arriving(operation);
         // A committer that is still draining could take a queued operation before it is withdrawn.
         if (withdrawIfClosed(operation)) {
             return;
@@ -116,6 +154,7 @@ public final class Intake {
 
     /** Queues a direct message to be stored. It is rejected if there is no capacity within {@code waitMillis}. */
     public void offerPromoted(Operation operation, long waitMillis) {
+        earlyAnswers.arriving(operation);
         if (!withdrawIfClosed(operation) && promotions.offer(operation, waitMillis)) {
             withdrawIfClosed(operation);
             // The first queued direct message also wakes the committer, which may be parked without a timeout.
@@ -128,7 +167,7 @@ public final class Intake {
     /** Returns the next direct message that the entry being built may take, or null. Called only by the committer. */
     @Nullable
     Operation pollPromoted(Draft draft) {
-        return promotions.poll(draft, System.nanoTime());
+        return promotions.poll(draft, System.nanoTime(), earlyAnswers);
     }
 
     /** Returns whether the queue of direct messages currently has capacity for a small one. */
@@ -153,11 +192,12 @@ public final class Intake {
             return retried;
         }
         while (true) {
-            Operation next = settlements.poll();
+            Operation next = settlements.poll(earlyAnswers);
             // After a close, queued publishes go to the VPN's next owner. Storing a later one here would reorder them.
-            if (next == null && closedWith == null) {
+            if (next == null && (closedWith == null || !earlyAnswers.areAllTaken())) {
                 next = publishes.poll();
                 if (next != null) {
+                    earlyAnswers.taken(next);
                     promotions.yieldToGuaranteed(System.nanoTime());
                 }
             }
@@ -242,11 +282,11 @@ public final class Intake {
 
     /**
      * Completes all queued publishes and all future operations with the given outcome. Queued settlements are still
-     * processed, so that a clean stop loses no acknowledgement or delivery count.
+     * processed, so that a clean stop loses no acknowledgement or delivery count. So are the sends that were answered early, and the publishes before them.
      */
     void close(CommitOutcome outcome) {
         markClosed(outcome);
-        withdrawPublishes(outcome);
+        withdrawPublishesAfterLastAnswer(outcome);
         promotions.close(outcome);
         Thread thread = committer;
         if (thread != null) {
@@ -256,12 +296,22 @@ public final class Intake {
 
     /** Marks the intake as closed, and wakes the threads that wait for capacity. */
     private void markClosed(CommitOutcome outcome) {
-        closedWith = outcome;
+        synchronized (earlyAnswers) {
+            closedWith = outcome;
+        }
         capacity.close();
     }
 
-    private void withdrawPublishes(CommitOutcome outcome) {
-        publishes.forEach(operation -> operation.withdraw(outcome));
+    private void withdrawPublishesAfterLastAnswer(CommitOutcome outcome) {
+        List<Operation> unanswered = new ArrayList<>();
+        for (Operation operation : publishes) {
+            if (operation.isAnsweredEarly()) {
+                unanswered.clear();
+            } else {
+                unanswered.add(operation);
+            }
+        }
+        unanswered.forEach(operation -> operation.withdraw(outcome));
     }
 
     public boolean isClosed() {
@@ -270,14 +320,14 @@ public final class Intake {
 
     /** Returns whether the intake is closed and has nothing left to process. */
     boolean isDrained() {
-        return closedWith != null && putBack.isEmpty() && settlements.isEmpty();
+        return closedWith != null && putBack.isEmpty() && settlements.isEmpty() && earlyAnswers.areAllTaken();
     }
 
     /** Completes all queued operations with the given outcome, after the committer has stopped. */
     void abandon(CommitOutcome outcome) {
         markClosed(outcome);
         settlements.withdrawAll(outcome);
-        withdrawPublishes(outcome);
+        publishes.forEach(operation -> operation.withdraw(outcome));
         promotions.close(outcome);
     }
 

@@ -47,6 +47,10 @@ final class IntakeCapacity {
         return availableKib.availablePermits() > 0 && !isOverBudget();
     }
 
+    int usedKib() {
+        return totalKib - availableKib.availablePermits();
+    }
+
     boolean isAmple() {
         return availableKib.availablePermits() > totalKib / 2 && !isOverBudget();
     }

@@ -28,6 +28,11 @@ public abstract class Operation implements PendingOutcomeSpi {
 
     private boolean hasParkDeadline;
 
+    /** Both are set before the operation is queued; see {@link EarlyAnswers}. */
+    private long earlierAnswers;
+
+    private boolean answeredEarly;
+
     private record Listener(Executor executor, Consumer<CommitOutcome> consumer, boolean timed) {}
 
     protected Operation(long timeoutMillis) {
@@ -67,6 +72,23 @@ public abstract class Operation implements PendingOutcomeSpi {
     /** Whether it may wait briefly for an entry that is written anyway; see {@link SettlementLane}. Must not change. */
     protected boolean isDeferrable() {
         return false;
+    }
+
+    /** Whether the sender was told of success before the committer took the operation, and so learns of no failure. */
+    protected final boolean isAnsweredEarly() {
+        return answeredEarly;
+    }
+
+    final void setAnsweredEarly() {
+        answeredEarly = true;
+    }
+
+    final long earlierAnswers() {
+        return earlierAnswers;
+    }
+
+    final void setEarlierAnswers(long sends) {
+        earlierAnswers = sends;
     }
 
     /** Sets the deadline for waiting for replay log space, unless it is set. Called only by the committer. */

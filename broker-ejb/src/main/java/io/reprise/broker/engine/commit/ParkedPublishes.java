@@ -19,7 +19,7 @@ import java.util.Set;
  * {@link Committer} continues with other work [LOG.md L17].
  *
  * <p>Order is preserved: later messages of the same publisher wait behind a parked one, and all publishers without an id count as
- * one. Direct messages on the topic of a parked message also wait [LOG.md L28]. Used only by the committer thread.
+ * one. Direct messages on the topic of a parked message also wait [LOG.md L28]. Used only by the committer thread, except where noted.
  */
 public final class ParkedPublishes {
     private static final Key ANONYMOUS_PUBLISHER = new Key(false, "");
@@ -35,6 +35,7 @@ public final class ParkedPublishes {
     private final Map<Key, Integer> parkedByKey = new HashMap<>();
 
     private long bytes;
+    private volatile boolean empty = true;
     /** The number of rejected messages that the listener has not been notified of yet. */
     private long unreportedRejections;
 
@@ -66,6 +67,11 @@ public final class ParkedPublishes {
         this.listener = listener;
         this.waitNanos = waitNanos;
         this.maxBytes = maxBytes;
+    }
+
+    /** Any thread may call it. */
+    public boolean isEmpty() {
+        return empty;
     }
 
     /** Returns whether a publisher of these messages already has a parked operation. */
@@ -126,6 +132,7 @@ public final class ParkedPublishes {
         bytes += added.bytes();
         added.blocks().forEach(key -> parkedByKey.merge(key, 1, Integer::sum));
         parked.add(added);
+        empty = false;
     }
 
     private static Set<Key> publishers(List<EncodedMessage> messages) {
@@ -171,6 +178,7 @@ public final class ParkedPublishes {
 
     private void remove(Parked item, Iterator<Parked> iterator) {
         iterator.remove();
+        empty = parked.isEmpty();
         bytes -= item.bytes();
         item.blocks()
                 .forEach(key -> parkedByKey.computeIfPresent(key, (unused, count) -> count == 1 ? null : count - 1));

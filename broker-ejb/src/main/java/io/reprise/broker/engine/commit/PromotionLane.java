@@ -63,20 +63,21 @@ final class PromotionLane {
 
     /** Takes the next operation if the draft entry may take more, or returns null. Called only by the committer. */
     @Nullable
-    Operation poll(Draft draft, long nowNanos) {
+    Operation poll(Draft draft, long nowNanos, EarlyAnswers earlyAnswers) {
         boolean ownEntryAllowed = ownEntryFromNanos - nowNanos <= 0;
         if (waiting.isEmpty()
                 || !ownEntryAllowed && draft.isBlank()
                 || draft.promotedBytes() >= (ownEntryAllowed ? MAX_OWN_ENTRY_BYTES : MAX_SHARED_ENTRY_BYTES)) {
             return null;
         }
-        Operation next = waiting.poll();
-        while (next != null) {
+        Operation next = waiting.peek();
+        while (next != null && earlyAnswers.allow(next)) {
+            waiting.remove();
             capacity.release(next);
             if (next.take()) {
                 return next;
             }
-            next = waiting.poll();
+            next = waiting.peek();
         }
         return null;
     }

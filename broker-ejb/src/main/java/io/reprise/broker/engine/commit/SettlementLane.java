@@ -37,12 +37,14 @@ final class SettlementLane {
         return true;
     }
 
+    /** Returns null if the lane is empty, or its oldest operation must wait for a send. */
     @Nullable
-    Operation poll() {
-        Queued next = queue.poll();
-        if (next == null) {
+    Operation poll(EarlyAnswers earlyAnswers) {
+        Queued next = queue.peek();
+        if (next == null || !earlyAnswers.allow(next.operation())) {
             return null;
         }
+        queue.remove();
         if (next.operation().isDeferrable()) {
             lastDeferredDueNanos = next.dueNanos();
         } else {

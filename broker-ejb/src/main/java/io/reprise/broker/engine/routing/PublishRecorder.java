@@ -3,6 +3,8 @@ package io.reprise.broker.engine.routing;
 import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.commit.CommitListener;
+import io.reprise.broker.model.logging.RepeatedFailures;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Admitted;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
@@ -13,6 +15,8 @@ import io.reprise.broker.model.publish.CommitOutcome.Stored;
  * creates it. It is settled once, by the VPN's commit thread or by the thread that withdraws the operation.
  */
 final class PublishRecorder {
+    private static final System.Logger LOG = SafeLogger.of(PublishRecorder.class);
+
     private final CommitCounters counters;
     private final CommitListener listener;
     private final ClientCounters client;
@@ -46,6 +50,14 @@ final class PublishRecorder {
             counters.rejected(rejected.code(), messages);
             client.rejected(rejected.code(), messages);
         }
+    }
+
+    /** Counts messages that the committer did not admit, although their sender had been told so. */
+    void lost(CommitOutcome outcome) {
+        counters.lost.add(messages);
+        LOG.log(
+                RepeatedFailures.level(System.Logger.Level.ERROR, "lost after an early answer"),
+                "A non-persistent message was accepted but not stored; lostMsgs counts all of them. " + outcome);
     }
 
     private void accepted(int stored) {

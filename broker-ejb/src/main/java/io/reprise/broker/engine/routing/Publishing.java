@@ -17,18 +17,22 @@ import io.reprise.broker.model.spi.transfer.EndpointKey;
 import io.reprise.broker.model.spi.transfer.ImportedMessage;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** Queues publishes and XA steps for the VPN's commit thread, while this server owns the VPN. Thread-safe. */
 public final class Publishing {
+    private static final CommitOutcome ADMITTED = new CommitOutcome.Admitted(1);
+
     private final VpnCore core;
     private final PublishAcceptor acceptor;
     private final BranchDecider branches;
     private final SlotDecider slotDecider;
     private final SlotLeases slots;
     private final ConsumedWork consumedWork;
+    private final AdmissionForecast forecast;
     private final UndecidedSubjects undecided = new UndecidedSubjects();
 
     /**
@@ -37,6 +41,7 @@ public final class Publishing {
     public Publishing(VpnCore core, VpnState state, SlotRecovery recoveredSlots, Executor background) {
         this.core = core;
         this.consumedWork = new ConsumedWork(core);
+        this.forecast = new AdmissionForecast(core);
         this.acceptor = new PublishAcceptor(core, state);
         this.branches = new BranchDecider(
                 state,
@@ -68,19 +73,30 @@ public final class Publishing {
             return core.decide(
                     TicketDecider.ENTRY_BYTES, (operation, draft) -> TicketDecider.resolve(ticket, operation, draft));
         }
-        return core.offer(begin(work, unit));
+        return queue(work, unit, core::offer);
     }
 
     /** Queues a small unit without waiting for capacity. */
     PendingOutcome submitAtOnce(EncodedUnit work, WorkUnit unit) {
-        UnitOperation operation = begin(work, unit);
-        core.intake().offerAtOnce(operation);
-        return operation;
+        return queue(work, unit, core.intake()::offerAtOnce);
     }
 
-    private UnitOperation begin(EncodedUnit work, WorkUnit unit) {
+    /** Answers a non-persistent send at once if it is plainly admissible. Any other unit is passed to {@code offer}. */
+    private PendingOutcome queue(EncodedUnit work, WorkUnit unit, Consumer<UnitOperation> offer) {
+        AdmissionForecast.Claim claim = forecast.claim(work.messages(), unit.isAnsweredAtAdmission());
         undecided.add(work.messages());
-        return new UnitOperation(work, unit, undecided, acceptor, core.timeoutMillis());
+        Runnable onDecided = () -> {
+            undecided.remove(work.messages());
+            forecast.release(claim);
+        };
+        UnitOperation operation = new UnitOperation(work, unit, onDecided, acceptor, core.timeoutMillis());
+        OptionalLong version = claim.admissibleAtVersion();
+        if (version.isPresent() && core.intake().offerAnswered(operation, version.getAsLong())) {
+            work.settled(ADMITTED);
+            return PendingOutcome.of(ADMITTED);
+        }
+        offer.accept(operation);
+        return operation;
     }
 
     PendingOutcome importAll(

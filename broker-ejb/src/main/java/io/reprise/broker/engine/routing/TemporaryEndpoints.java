@@ -153,7 +153,8 @@ public final class TemporaryEndpoints implements BackgroundTask {
             requireSame(existing, settings, topics);
             return ConfigurationPlan.withoutEntities(List.of(), () -> addOwner(owner));
         }
-        ConfigurationPlan creation = plan(state, steps -> steps.create(owner.kind, owner.name, settings, topics), () -> addOwner(owner));
+        ConfigurationPlan creation =
+                plan(state, steps -> steps.create(owner.kind, owner.name, settings, topics), () -> addOwner(owner));
         return ConfigurationPlan.all(List.of(takeRowDeletions(), creation));
     }
 
@@ -192,7 +193,8 @@ public final class TemporaryEndpoints implements BackgroundTask {
         if (currentOwners.size() > 1) {
             return ConfigurationPlan.withoutEntities(List.of(), () -> currentOwners.remove(owner));
         }
-        ConfigurationPlan deletion = plan(state, steps -> steps.delete(List.of(owned)), () -> owners.remove(owned.id()));
+        ConfigurationPlan deletion =
+                plan(state, steps -> steps.delete(List.of(owned)), () -> owners.remove(owned.id()));
         // A subscription's name can be used again, and its rows hold a topic and a selector.
         return owned.kind() != EndpointKind.QUEUE
                 ? deletion

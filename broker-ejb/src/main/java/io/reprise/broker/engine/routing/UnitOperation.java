@@ -28,21 +28,17 @@ final class UnitOperation extends Operation {
     private final int entryBytes;
     private final boolean answeredAtAdmission;
     private final boolean deferrable;
-    private final UndecidedSubjects undecided;
+    private final Runnable onDecided;
     private boolean isDecided;
     private int admittedMessages;
 
-    UnitOperation(
-            EncodedUnit work,
-            WorkUnit unit,
-            UndecidedSubjects undecided,
-            PublishAcceptor acceptor,
-            long timeoutMillis) {
+    /** @param onDecided runs once, when the unit has been applied or has failed */
+    UnitOperation(EncodedUnit work, WorkUnit unit, Runnable onDecided, PublishAcceptor acceptor, long timeoutMillis) {
 
         super(timeoutMillis);
         this.acceptor = acceptor;
         this.work = work;
-        this.undecided = undecided;
+        this.onDecided = onDecided;
         this.answeredAtAdmission = unit.isAnsweredAtAdmission();
         this.deferrable = unit.isUnawaited()
                 && work.messages().isEmpty()
@@ -120,8 +116,13 @@ final class UnitOperation extends Operation {
 
     @Override
     protected void onSettled(CommitOutcome outcome) {
-        work.settled(outcome);
-        if (!(outcome instanceof CommitOutcome.Admitted)) {
+        boolean admitted = outcome instanceof CommitOutcome.Admitted;
+        if (!isAnsweredEarly()) {
+            work.settled(outcome);
+        } else if (!admitted) {
+            work.recorder().lost(outcome);
+        }
+        if (!admitted) {
             onDraftFinished();
         }
     }
@@ -130,7 +131,7 @@ final class UnitOperation extends Operation {
     protected void onDraftFinished() {
         if (!isDecided) {
             isDecided = true;
-            undecided.remove(work.messages());
+            onDecided.run();
         }
     }
 

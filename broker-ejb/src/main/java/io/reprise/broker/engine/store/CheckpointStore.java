@@ -71,7 +71,8 @@ final class CheckpointStore {
         boolean[] written = {false};
         while (!written[0]) {
             writes.inTransaction(session -> {
-                written[0] = batch.deletedEndpoints().isEmpty() || deleteSomeRows(session, ENDPOINT_TABLES, batch.deletedEndpoints(), null);
+                written[0] = batch.deletedEndpoints().isEmpty()
+                        || deleteSomeRows(session, ENDPOINT_TABLES, batch.deletedEndpoints(), null);
                 if (written[0]) {
                     session.doWork(connection -> writeRows(connection, batch));
                 }
@@ -99,8 +100,8 @@ final class CheckpointStore {
     private void deleteBacklog(CheckpointBatch.DroppedBacklog backlog) {
         boolean[] done = {false};
         while (!done[0]) {
-            writes.inTransaction(session ->
-                    done[0] = deleteSomeRows(session, BACKLOG_TABLES, List.of(backlog.endpointId()), backlog.generation()));
+            writes.inTransaction(session -> done[0] =
+                    deleteSomeRows(session, BACKLOG_TABLES, List.of(backlog.endpointId()), backlog.generation()));
         }
     }
 
@@ -109,7 +110,8 @@ final class CheckpointStore {
      *
      * @param generation the backlog whose rows are deleted; null for all backlogs of the endpoints
      */
-    private boolean deleteSomeRows(StatelessSession session, List<String> tables, List<Long> endpointIds, @Nullable Integer generation) {
+    private boolean deleteSomeRows(
+            StatelessSession session, List<String> tables, List<Long> endpointIds, @Nullable Integer generation) {
         for (String table : tables) {
             MutationQuery delete = session.createNativeMutationQuery("DELETE FROM " + table
                             + " WHERE vpn = :vpn AND endpoint_id IN (:endpoints)"

@@ -46,8 +46,8 @@ class SettlementLaneTest {
         assertThat(lane.add(urgent, start)).isTrue();
 
         assertThat(lane.nanosUntilDue(start)).isZero();
-        assertThat(lane.poll()).isSameAs(deferred);
-        assertThat(lane.poll()).isSameAs(urgent);
+        assertThat(lane.poll(new EarlyAnswers())).isSameAs(deferred);
+        assertThat(lane.poll(new EarlyAnswers())).isSameAs(urgent);
         lane.add(operation(true), start);
         assertThat(lane.nanosUntilDue(start)).isPositive();
     }
@@ -55,11 +55,11 @@ class SettlementLaneTest {
     @Test
     void theTimerOfOneOperationServesTheNextUntilItRunsOut() {
         lane.add(operation(true), start);
-        lane.poll();
+        lane.poll(new EarlyAnswers());
 
         assertThat(lane.nanosUntilDue(start + 500)).isEqualTo(MAX_DEFERRAL_NANOS - 500);
         assertThat(lane.add(operation(true), start + 600)).isFalse();
-        lane.poll();
+        lane.poll(new EarlyAnswers());
 
         assertThat(lane.nanosUntilDue(start + 600 + MAX_DEFERRAL_NANOS)).isEqualTo(Long.MAX_VALUE);
         assertThat(lane.add(operation(true), start + 700 + MAX_DEFERRAL_NANOS)).isTrue();

@@ -30,7 +30,8 @@ class TemporaryQueueStatementsTest {
         try (TestBroker broker = TestBroker.withoutPeriodicWork(
                         url, options -> Database.connect(url, server.user(), server.password(), options));
                 Connection observer = server.connect("")) {
-            Checkpointer checkpointer = new Checkpointer(broker.core(), new AtomicLong(), new HistoryWriter(broker.core(), 1));
+            Checkpointer checkpointer =
+                    new Checkpointer(broker.core(), new AtomicLong(), new HistoryWriter(broker.core(), 1));
             receiveOneReply(broker);
             checkpointer.runOnce();
             Map<String, Long> before = L1OneStatementTest.statementCounts(observer);
@@ -49,8 +50,12 @@ class TemporaryQueueStatementsTest {
 
     private static void receiveOneReply(TestBroker broker) {
         try (TemporaryEndpoint replies = broker.vpn.createTemporary(new TemporaryRequest.Queue())) {
-            broker.vpn.commit(WorkUnit.publishing(TestVpn.message(TopicName.QUEUE_PREFIX + replies.name(), "reply"))).orThrow();
-            broker.vpn.commit(WorkUnit.acknowledging(TestVpn.next(broker.consume(replies.name())))).orThrow();
+            broker.vpn
+                    .commit(WorkUnit.publishing(TestVpn.message(TopicName.QUEUE_PREFIX + replies.name(), "reply")))
+                    .orThrow();
+            broker.vpn
+                    .commit(WorkUnit.acknowledging(TestVpn.next(broker.consume(replies.name()))))
+                    .orThrow();
         }
     }
 }

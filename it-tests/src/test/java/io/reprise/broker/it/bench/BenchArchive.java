@@ -43,9 +43,11 @@ final class BenchArchive {
                         LogServlet.class,
                         MeasuringServlet.class,
                         PacedSender.class,
-FirstStageBean.class, ForwardingBean.class, SecondStageBean.class,
-ReplyingBean.class,
-WebRequests.class,
+                        FirstStageBean.class,
+                        ForwardingBean.class,
+                        SecondStageBean.class,
+                        ReplyingBean.class,
+                        WebRequests.class,
                         ReceiveCounter.class,
                         RelayingBean.class,
                         TimingBean.class,
@@ -125,7 +127,10 @@ WebRequests.class,
     }
 
     private String jbossEjb3Xml() {
-        String pools = deployedBeans.stream().filter(BenchBean::hasDefaultSessions).map(BenchArchive::defaultSizePool).collect(Collectors.joining());
+        String pools = deployedBeans.stream()
+                .filter(BenchBean::hasDefaultSessions)
+                .map(BenchArchive::defaultSizePool)
+                .collect(Collectors.joining());
         return """
                 <jboss:ejb-jar xmlns:jboss="urn:jboss:jakartaee:1.0" xmlns="https://jakarta.ee/xml/ns/jakartaee"
                                xmlns:mdb="urn:resource-adapter-binding:2.0" version="4.0" impl-version="2.0">

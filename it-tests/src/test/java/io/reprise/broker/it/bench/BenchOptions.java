@@ -111,9 +111,11 @@ record BenchOptions(
 
     /** {@code bench.controlEar}: the EAR of another release, which runs the same rows in a second server. */
     static Optional<Path> controlEar() {
-        Optional<Path> ear = Optional.ofNullable(System.getProperty("bench.controlEar")).map(Path::of);
+        Optional<Path> ear =
+                Optional.ofNullable(System.getProperty("bench.controlEar")).map(Path::of);
         if (ear.isPresent() && !(Files.isRegularFile(ear.get()) && ear.get().endsWith(BrokerEar.NAME))) {
-            throw new IllegalArgumentException("bench.controlEar must be a file called " + BrokerEar.NAME + ", but is " + ear.get());
+            throw new IllegalArgumentException(
+                    "bench.controlEar must be a file called " + BrokerEar.NAME + ", but is " + ear.get());
         }
         return ear;
     }

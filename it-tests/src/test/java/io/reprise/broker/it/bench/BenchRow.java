@@ -35,7 +35,9 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
                                 .flatMap(rows -> rows)
                                 .filter(row -> options.selects(row.name)
                                         || options.rows().contains("compared")),
-                        Stream.of(DefaultRows.all(), variants(), upperBounds()).flatMap(rows -> rows).filter(row -> options.selects(row.name)))
+                        Stream.of(DefaultRows.all(), variants(), upperBounds())
+                                .flatMap(rows -> rows)
+                                .filter(row -> options.selects(row.name)))
                 .toList();
     }
 

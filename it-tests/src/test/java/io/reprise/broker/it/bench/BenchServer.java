@@ -84,7 +84,8 @@ final class BenchServer implements AutoCloseable {
         return start(folder, options, environment, properties, BrokerEar.file());
     }
 
-    private static BenchServer start(Path folder, BenchOptions options, Environment environment, Map<String, String> properties, Path ear)
+    private static BenchServer start(
+            Path folder, BenchOptions options, Environment environment, Map<String, String> properties, Path ear)
             throws IOException, SQLException, InterruptedException {
         Delays.setAdded(false);
         EmbeddedMariaDb database =

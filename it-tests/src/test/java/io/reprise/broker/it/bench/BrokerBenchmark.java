@@ -53,8 +53,10 @@ public final class BrokerBenchmark {
                 options.profiled(),
                 "bench.profile");
         options.repeats().forEach(repeat -> requireSelected(rows, repeated(repeat, options), repeat.option()));
-        if (BenchOptions.controlEar().isPresent() && (rows.isEmpty() || !options.peers().contains(Peer.REPRISE))) {
-            throw new IllegalArgumentException("bench.controlEar needs a row of the main server, and Reprise in bench.peers");
+        if (BenchOptions.controlEar().isPresent()
+                && (rows.isEmpty() || !options.peers().contains(Peer.REPRISE))) {
+            throw new IllegalArgumentException(
+                    "bench.controlEar needs a row of the main server, and Reprise in bench.peers");
         }
         Report report = new Report("Artemis");
         try {
@@ -75,10 +77,13 @@ public final class BrokerBenchmark {
 
     /** Returns the rows that a repeat names. A whole name stands for that row alone, and any other for the rows that begin with it. */
     private static List<String> repeated(BenchOptions.Repeat repeat, BenchOptions options) {
-        List<String> selected = BenchRow.selected(options).stream().map(BenchRow::name).toList();
+        List<String> selected =
+                BenchRow.selected(options).stream().map(BenchRow::name).toList();
         return repeat.rows().stream()
                 .flatMap(name -> {
-                    List<String> matching = selected.stream().filter(row -> options.matches(name, row)).toList();
+                    List<String> matching = selected.stream()
+                            .filter(row -> options.matches(name, row))
+                            .toList();
                     return selected.contains(name) || matching.isEmpty() ? Stream.of(name) : matching.stream();
                 })
                 .toList();
@@ -105,7 +110,8 @@ public final class BrokerBenchmark {
                 || MqttBenchmark.isSelected(options)
                 || options.selects(IdleConnections.ROW)
                 || options.selects(IdleCpu.ROW)) {
-            try (BenchServer control = startControl(options); BenchServer server = BenchServer.start(FOLDER, options)) {
+            try (BenchServer control = startControl(options);
+                    BenchServer server = BenchServer.start(FOLDER, options)) {
                 new BrokerBenchmark(options, server, control, report).run();
             }
         }
@@ -172,8 +178,9 @@ public final class BrokerBenchmark {
             each.switchTo(options.environment().plus(repeat.added()));
         }
         printEnvironment();
-        List<BenchRow> rows =
-                named(repeated(repeat, options)).stream().map(row -> row.in(repeat.added())).toList();
+        List<BenchRow> rows = named(repeated(repeat, options)).stream()
+                .map(row -> row.in(repeat.added()))
+                .toList();
         new Rounds(servers, options).runAgain(round -> comparison.runRound(rows, round));
     }
 

@@ -99,7 +99,8 @@ final class Comparison {
         if (round != Rounds.WARM_UP) {
             record(row, broker, sample);
             if (binlog) {
-                System.out.printf("The binary log grew by %,d B%n", broker.server().binlogBytes() - bytesBefore);
+                System.out.printf(
+                        "The binary log grew by %,d B%n", broker.server().binlogBytes() - bytesBefore);
             }
         }
         return sample;

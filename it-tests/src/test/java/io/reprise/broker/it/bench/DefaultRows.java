@@ -20,7 +20,8 @@ final class DefaultRows {
                         "default-backlog-non-persistent",
                         "Backlog of non-persistent messages, transacted bean",
                         Kind.RATE,
-                        workloads -> workloads.drain(Traffic.to(BenchBean.DEFAULT).nonPersistent())),
+                        workloads ->
+                                workloads.drain(Traffic.to(BenchBean.DEFAULT).nonPersistent())),
                 backlog("default-backlog-no-tx", "bean without a transaction", BenchBean.DEFAULT_NO_TX),
                 backlog("default-single", "transacted bean, 1 session", BenchBean.SINGLE),
                 backlog("default-single-no-tx", "bean without a transaction, 1 session", BenchBean.SINGLE_NO_TX),

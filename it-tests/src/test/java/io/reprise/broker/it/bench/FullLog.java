@@ -75,7 +75,8 @@ final class FullLog {
                 REPLAY_ROW,
                 "Replay of single commits to a transacted bean",
                 BenchRow.Kind.UNPAIRED,
-                workloads -> workloads.replayLogged(BenchBean.STANDARD, new FullLog(workloads.server()).statistic("spooledMsgCount")));
+                workloads -> workloads.replayLogged(
+                        BenchBean.STANDARD, new FullLog(workloads.server()).statistic("spooledMsgCount")));
     }
 
     private long statistic(String name) {

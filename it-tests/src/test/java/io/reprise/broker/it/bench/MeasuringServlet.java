@@ -55,7 +55,8 @@ public class MeasuringServlet extends HttpServlet {
         int messages = intParameter(request, "messages");
         int bodyBytes = intParameter(request, "bytes");
         int deliveryMode = intParameter(request, "deliveryMode");
-        Callable<Sender> sender = () -> new Sender(factory, destination, messages, bodyBytes).withDeliveryMode(deliveryMode);
+        Callable<Sender> sender =
+                () -> new Sender(factory, destination, messages, bodyBytes).withDeliveryMode(deliveryMode);
         Supplier<WebRequests> requests = () -> new WebRequests(factory, destination, bodyBytes, deliveryMode);
         String action = request.getParameter("action");
         return switch (action) {

@@ -47,7 +47,8 @@ enum Peer {
     Map<String, String> activation(String queue) {
         return switch (this) {
             case REPRISE -> Map.of("destinationType", "jakarta.jms.Queue", "destination", queue);
-            case ARTEMIS -> Map.of("destinationType", "jakarta.jms.Queue", "destinationLookup", ArtemisSetup.jndiName(queue));
+            case ARTEMIS ->
+                Map.of("destinationType", "jakarta.jms.Queue", "destinationLookup", ArtemisSetup.jndiName(queue));
             case BROKERLESS -> Map.of();
         };
     }
