@@ -11,6 +11,7 @@
                            pool-name="RepriseConnectionFactory"
                            use-java-context="true"
                            tracking="false">
+      <config-property name="tracking">false</config-property>
       <xa-pool>
         <min-pool-size>0</min-pool-size>
         <max-pool-size>200</max-pool-size>
@@ -31,6 +32,7 @@
                            pool-name="RepriseJmsXA"
                            use-java-context="true"
                            tracking="false">
+      <config-property name="tracking">false</config-property>
       <config-property name="connectionMode">managed</config-property>
       <xa-pool>
         <min-pool-size>0</min-pool-size>
@@ -52,6 +54,7 @@
                            pool-name="RepriseVpn"
                            use-java-context="true"
                            tracking="false">
+      <config-property name="tracking">false</config-property>
       <xa-pool>
         <min-pool-size>0</min-pool-size>
         <max-pool-size>200</max-pool-size>

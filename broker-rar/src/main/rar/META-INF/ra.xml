@@ -71,13 +71,134 @@
           <config-property-type>java.lang.String</config-property-type>
           <config-property-value>PT60S</config-property-value>
         </config-property>
+        <config-property>
+          <description>Must equal the connection definition's attribute tracking</description>
+          <config-property-name>tracking</config-property-name>
+          <config-property-type>java.lang.Boolean</config-property-type>
+          <config-property-value>true</config-property-value>
+        </config-property>
         <connectionfactory-interface>jakarta.jms.ConnectionFactory</connectionfactory-interface>
+        <connectionfactory-impl-class>io.reprise.broker.ra.outbound.ManagedJmsConnectionFactory</connectionfactory-impl-class>
+        <connection-interface>java.lang.AutoCloseable</connection-interface>
+        <connection-impl-class>io.reprise.broker.ra.outbound.PooledSession</connection-impl-class>
+      </connection-definition>
+      <!-- The next two repeat the properties above, because a definition can set only those of its own interface. -->
+      <connection-definition>
+        <managedconnectionfactory-class>io.reprise.broker.ra.outbound.QueueManagedConnectionFactory</managedconnectionfactory-class>
+        <config-property>
+          <config-property-name>vpn</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+          <config-property-value>default</config-property-value>
+        </config-property>
+        <config-property>
+          <config-property-name>clientId</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+        </config-property>
+        <config-property>
+          <config-property-name>userName</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+        </config-property>
+        <config-property>
+          <config-property-name>password</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+          <config-property-confidential>true</config-property-confidential>
+        </config-property>
+        <config-property>
+          <config-property-name>deserializationAllowList</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+          <config-property-value>*</config-property-value>
+        </config-property>
+        <config-property>
+          <config-property-name>sendDirect</config-property-name>
+          <config-property-type>java.lang.Boolean</config-property-type>
+          <config-property-value>false</config-property-value>
+        </config-property>
+        <config-property>
+          <config-property-name>user</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+        </config-property>
+        <config-property>
+          <config-property-name>connectionMode</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+          <config-property-value>local-transactions</config-property-value>
+        </config-property>
+        <config-property>
+          <config-property-name>startupTimeout</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+          <config-property-value>PT60S</config-property-value>
+        </config-property>
+        <config-property>
+          <config-property-name>tracking</config-property-name>
+          <config-property-type>java.lang.Boolean</config-property-type>
+          <config-property-value>true</config-property-value>
+        </config-property>
+        <connectionfactory-interface>jakarta.jms.QueueConnectionFactory</connectionfactory-interface>
+        <connectionfactory-impl-class>io.reprise.broker.ra.outbound.ManagedJmsConnectionFactory</connectionfactory-impl-class>
+        <connection-interface>java.lang.AutoCloseable</connection-interface>
+        <connection-impl-class>io.reprise.broker.ra.outbound.PooledSession</connection-impl-class>
+      </connection-definition>
+      <connection-definition>
+        <managedconnectionfactory-class>io.reprise.broker.ra.outbound.TopicManagedConnectionFactory</managedconnectionfactory-class>
+        <config-property>
+          <config-property-name>vpn</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+          <config-property-value>default</config-property-value>
+        </config-property>
+        <config-property>
+          <config-property-name>clientId</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+        </config-property>
+        <config-property>
+          <config-property-name>userName</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+        </config-property>
+        <config-property>
+          <config-property-name>password</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+          <config-property-confidential>true</config-property-confidential>
+        </config-property>
+        <config-property>
+          <config-property-name>deserializationAllowList</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+          <config-property-value>*</config-property-value>
+        </config-property>
+        <config-property>
+          <config-property-name>sendDirect</config-property-name>
+          <config-property-type>java.lang.Boolean</config-property-type>
+          <config-property-value>false</config-property-value>
+        </config-property>
+        <config-property>
+          <config-property-name>user</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+        </config-property>
+        <config-property>
+          <config-property-name>connectionMode</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+          <config-property-value>local-transactions</config-property-value>
+        </config-property>
+        <config-property>
+          <config-property-name>startupTimeout</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
+          <config-property-value>PT60S</config-property-value>
+        </config-property>
+        <config-property>
+          <config-property-name>tracking</config-property-name>
+          <config-property-type>java.lang.Boolean</config-property-type>
+          <config-property-value>true</config-property-value>
+        </config-property>
+        <connectionfactory-interface>jakarta.jms.TopicConnectionFactory</connectionfactory-interface>
         <connectionfactory-impl-class>io.reprise.broker.ra.outbound.ManagedJmsConnectionFactory</connectionfactory-impl-class>
         <connection-interface>java.lang.AutoCloseable</connection-interface>
         <connection-impl-class>io.reprise.broker.ra.outbound.PooledSession</connection-impl-class>
       </connection-definition>
       <connection-definition>
         <managedconnectionfactory-class>io.reprise.broker.ra.outbound.AllVpnsManagedConnectionFactory</managedconnectionfactory-class>
+        <config-property>
+          <description>Must equal the connection definition's attribute tracking</description>
+          <config-property-name>tracking</config-property-name>
+          <config-property-type>java.lang.Boolean</config-property-type>
+          <config-property-value>true</config-property-value>
+        </config-property>
         <connectionfactory-interface>javax.naming.Context</connectionfactory-interface>
         <connectionfactory-impl-class>io.reprise.broker.ra.outbound.VpnFactories</connectionfactory-impl-class>
         <connection-interface>java.lang.AutoCloseable</connection-interface>

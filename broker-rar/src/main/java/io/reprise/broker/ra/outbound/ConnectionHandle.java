@@ -53,6 +53,13 @@ final class ConnectionHandle implements XAQueueConnection, XATopicConnection {
             return last != null && last.isOpen() ? last : null;
         }
 
+        void beforeUse() {
+            PooledSession last = session;
+            if (last != null) {
+                last.beforeUse();
+            }
+        }
+
         void releaseLeaked() {
             PooledSession open = openSession();
             if (open != null) {
@@ -78,6 +85,7 @@ final class ConnectionHandle implements XAQueueConnection, XATopicConnection {
     /** Keeps this connection from being released as leaked during a call, which may be the application's last use of it. */
     <T, E extends Exception> T call(Call<T, E> call) throws E {
         try {
+            resources.beforeUse();
             return call.call();
         } finally {
             Reference.reachabilityFence(this);
@@ -86,6 +94,7 @@ final class ConnectionHandle implements XAQueueConnection, XATopicConnection {
 
     void run(Action action) throws JMSException {
         try {
+            resources.beforeUse();
             action.run();
         } finally {
             Reference.reachabilityFence(this);
@@ -138,7 +147,7 @@ final class ConnectionHandle implements XAQueueConnection, XATopicConnection {
         started = true;
         PooledSession session = resources.openSession();
         if (session != null) {
-            session.connection().start();
+            session.start();
         }
     }
 
@@ -175,7 +184,8 @@ final class ConnectionHandle implements XAQueueConnection, XATopicConnection {
     }
 
     @Override
-    public void setClientID(String clientId) throws JMSException {
+    public synchronized void setClientID(String clientId) throws JMSException {
+        requireOpen();
         throw new InvalidClientIDException(
                 "Connection.setClientID: not allowed in a container; configure the client id on the "
                         + "connection factory");
@@ -247,7 +257,7 @@ final class ConnectionHandle implements XAQueueConnection, XATopicConnection {
             leakWatch = source.watch(this, resources::releaseLeaked);
         }
         if (started) {
-            pooled.connection().start();
+            pooled.start();
         }
         return new SessionHandle(this, pooled);
     }

@@ -46,18 +46,18 @@ final class ConsumerHandle implements QueueReceiver, TopicSubscriber {
     }
 
     @Override
-    public @Nullable Queue getQueue() {
-        return consumer.getDestination() instanceof Queue queue ? queue : null;
+    public @Nullable Queue getQueue() throws JMSException {
+        return ((QueueReceiver) consumer).getQueue();
     }
 
     @Override
-    public @Nullable Topic getTopic() {
-        return consumer.getDestination() instanceof Topic topic ? topic : null;
+    public @Nullable Topic getTopic() throws JMSException {
+        return ((TopicSubscriber) consumer).getTopic();
     }
 
     @Override
     public boolean getNoLocal() throws JMSException {
-        return consumer instanceof TopicSubscriber subscriber && subscriber.getNoLocal();
+        return ((TopicSubscriber) consumer).getNoLocal();
     }
 
     @Override

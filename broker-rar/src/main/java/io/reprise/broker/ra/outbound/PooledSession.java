@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.outbound;
 
+import io.reprise.broker.ra.environment.Login;
 import io.reprise.broker.ra.jms.Domain;
 import io.reprise.broker.ra.jms.TemporaryDestinations;
 import jakarta.jms.IllegalStateException;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * application's {@link SessionHandle}, so the pool does not keep a dropped connection from being garbage collected. Thread-safe.
  */
 public final class PooledSession implements AutoCloseable {
+    private final Login login;
     private @Nullable RepriseManagedConnection connection;
     private @Nullable Options options;
     private @Nullable JmsSession session;
@@ -19,7 +21,9 @@ public final class PooledSession implements AutoCloseable {
     /** The parameters of the session. The mode is ignored in a JTA transaction. */
     record Options(int sessionMode, Domain domain, TemporaryDestinations temporaries) {}
 
-    PooledSession() {}
+    PooledSession(Login login) {
+        this.login = login;
+    }
 
     /** Creates the session, or returns the connection to the pool if that fails. */
     void open(Options sessionOptions) throws JMSException {
@@ -37,8 +41,32 @@ public final class PooledSession implements AutoCloseable {
     synchronized void attach(RepriseManagedConnection owner) throws JMSException {
         connection = owner;
         if (options != null) {
-            session = owner.createSession(options);
+            session = owner.createSession(login, options);
         }
+    }
+
+    /** Keeps the session under a new owner. Returns false if it is closed. */
+    synchronized boolean moveTo(RepriseManagedConnection owner) {
+        if (connection == null) {
+            return false;
+        }
+        connection = owner;
+        return true;
+    }
+
+    void beforeUse() {
+        RepriseManagedConnection owner;
+        synchronized (this) {
+            owner = connection;
+        }
+        if (owner != null) {
+            owner.beforeUse();
+        }
+    }
+
+    /** Starts delivery on the client connection of this session's user. */
+    void start() throws JMSException {
+        session().getConnection().start();
     }
 
     /** Closes the session because the container took the connection back. A JTA transaction keeps its work. */

@@ -1,15 +1,8 @@
 package io.reprise.broker.ra.outbound;
 
-import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.spi.BrokerSpi;
-import io.reprise.broker.model.spi.VpnEndListeners;
-import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.AdapterEnvironmentProvider;
 import io.reprise.broker.ra.environment.Login;
-import io.reprise.broker.ra.jms.ConnectionSettings;
-import io.reprise.broker.ra.jms.JmsErrors;
-import io.reprise.broker.ra.jms.RepriseConnection;
+import io.reprise.broker.ra.environment.ServerTransactions;
 import io.reprise.broker.ra.xa.VpnXaResource;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
@@ -31,33 +24,34 @@ import org.apache.qpid.jms.JmsSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pooled connection to a VPN [JCA 2.1 §6.5.4]. The underlying client connection is opened with the first handle, so
+ * A pooled connection to a VPN [JCA 2.1 §6.5.4]. A pool gives a transaction one connection, whoever asks [WILDFLY.md 96], so this has a
+ * client connection for each user, and one XA branch for all. A client connection is opened with its first session, so
  * XA recovery, which takes no handle, holds no resources. Each handle has its own session, which closes with it. Used
  * by one application at a time, and also by container and transaction manager threads.
  */
-final class RepriseManagedConnection implements ManagedConnection {
-    private final AdapterEnvironmentProvider adapter;
+sealed class RepriseManagedConnection implements ManagedConnection permits UnpooledConnection {
+    /** Each client connection has a thread. */
+    private static final int MAX_IDLE_USERS = 4;
+
+    private final RepriseManagedConnectionFactory factory;
     private final String vpnName;
-    private final Login login;
-    private final ConnectionSettings settings;
-    private final ConnectionParticipant participant = new ConnectionParticipant();
+    private final ConnectionParticipant participant = new ConnectionParticipant(this::onJoin);
+    private final UserConnections users = new UserConnections(participant, this::onConnectionError, this::refusesWork);
     private final VpnXaResource resource;
     private final ManagedLocalTransaction localTransaction;
     private final List<ConnectionEventListener> listeners = new CopyOnWriteArrayList<>();
     private final List<PooledSession> handles = new ArrayList<>();
-    private @Nullable RepriseConnection connection;
+    private volatile Login latestLogin;
+    private volatile @Nullable ServerTransactions transactions;
     private @Nullable PrintWriter logWriter;
     private boolean destroyed;
-    private Runnable stopWatchingVpn = () -> {};
-    private volatile boolean broken;
     private volatile boolean disconnectAtCleanup;
 
-    RepriseManagedConnection(
-            AdapterEnvironmentProvider adapter, String vpnName, Login login, ConnectionSettings settings) {
-        this.adapter = adapter;
+    RepriseManagedConnection(RepriseManagedConnectionFactory factory, String vpnName, Login login) {
+        AdapterEnvironmentProvider adapter = factory.adapter();
+        this.factory = factory;
         this.vpnName = vpnName;
-        this.login = login;
-        this.settings = settings;
+        this.latestLogin = login;
         this.resource = VpnXaResource.of(adapter.vpn(vpnName), participant, adapter.sharedDataSource());
         this.localTransaction = new ManagedLocalTransaction(resource);
     }
@@ -66,14 +60,20 @@ final class RepriseManagedConnection implements ManagedConnection {
         return vpnName;
     }
 
-    Login login() {
-        return login;
+    Login latestLogin() {
+        return latestLogin;
     }
 
-    /** Returns a new handle with its own session. */
+    UserConnections users() {
+        return users;
+    }
+
+    /** Returns a new handle. It connects only for its session, because a failure here would make the pool destroy other users' work. */
     @Override
     public PooledSession getConnection(Subject subject, ConnectionRequestInfo request) throws ResourceException {
-        PooledSession handle = new PooledSession();
+        Login login = factory.login(subject, request);
+        latestLogin = login;
+        PooledSession handle = new PooledSession(login);
         attach(handle);
         return handle;
     }
@@ -101,18 +101,18 @@ final class RepriseManagedConnection implements ManagedConnection {
             disconnectAtCleanup = false;
             disconnect();
         }
-        RepriseConnection open = currentConnection();
-        if (open != null) {
-            try {
-                open.stop();
-            } catch (JMSException e) {
-                throw new ResourceException("the connection is broken", e);
+        users.removeAllBut(MAX_IDLE_USERS).forEach(user -> Quietly.close(user::close));
+        try {
+            for (UserConnection user : users.all()) {
+                user.client().stop();
             }
+        } catch (JMSException e) {
+            throw new ResourceException("the connection is broken", e);
         }
     }
 
     @Override
-    public void destroy() throws ResourceException {
+    public void destroy() {
         synchronized (this) {
             destroyed = true;
         }
@@ -120,28 +120,27 @@ final class RepriseManagedConnection implements ManagedConnection {
     }
 
     synchronized boolean isValid() {
-        return !destroyed && !broken;
+        return !destroyed && !users.isAnyBroken();
     }
 
-    /** Closes the underlying connection on return to the pool; the next handle opens a new one. */
+    /** Closes the client connections on return to the pool; the next handle opens a new one. */
     void disconnectAtCleanup() {
         disconnectAtCleanup = true;
     }
 
-    private void disconnect() throws ResourceException {
-        RepriseConnection open;
+    void disconnect() {
+        users.removeAllBut(0).forEach(user -> Quietly.close(user::close));
+    }
+
+    /** Takes a client connection without sessions back, if it is of use. */
+    void keepOrClose(UserConnection user) {
         synchronized (this) {
-            stopWatchingVpn.run();
-            open = connection;
-            connection = null;
-        }
-        if (open != null) {
-            try {
-                open.close();
-            } catch (JMSException e) {
-                throw new ResourceException("the connection did not close cleanly", e);
+            if (!destroyed && !user.isBroken() && users.find(user.login()) == null && users.all().size() < MAX_IDLE_USERS) {
+                users.add(user);
+                return;
             }
         }
+        Quietly.close(user::close);
     }
 
     @Override
@@ -156,7 +155,7 @@ final class RepriseManagedConnection implements ManagedConnection {
 
     @Override
     public ManagedConnectionMetaData getMetaData() {
-        return new RepriseManagedConnectionMetaData(login.username());
+        return new RepriseManagedConnectionMetaData(latestLogin.username());
     }
 
     @Override
@@ -184,11 +183,47 @@ final class RepriseManagedConnection implements ManagedConnection {
         return participant.isJoined();
     }
 
-    void start() throws JMSException {
-        RepriseConnection open = currentConnection();
-        if (open != null) {
-            open.start();
+    /** Called before each use of a session, without a lock. The container enlists a pooled connection. */
+    void beforeUse() {}
+
+    boolean refusesWork() {
+        return transactions().isRolledBack();
+    }
+
+    void onJoin() {
+        if (factory.getTracking() && transactions().isActive()) {
+            // The server runs this before the pool's own synchronization [WILDFLY.md 97].
+            transactions().afterCompletion(this::handOverOpenSessions);
         }
+    }
+
+    void leaveBranch() {
+        participant.leave();
+    }
+
+    private void handOverOpenSessions() {
+        List<PooledSession> open = handles();
+        if (!open.isEmpty()) {
+            new UnpooledConnection(factory, this).takeOver(open);
+        }
+    }
+
+    /** XA recovery can create this connection before the adapter has started, and a transaction can end after it has stopped. */
+    ServerTransactions transactions() {
+        ServerTransactions known = transactions;
+        if (known == null) {
+            known = factory.adapter().environment().transactions();
+            transactions = known;
+        }
+        return known;
+    }
+
+    synchronized List<PooledSession> handles() {
+        return List.copyOf(handles);
+    }
+
+    synchronized void addHandle(PooledSession handle) {
+        handles.add(handle);
     }
 
     void handleClosed(PooledSession handle) {
@@ -216,61 +251,34 @@ final class RepriseManagedConnection implements ManagedConnection {
 
     /** Reports a connection error, so that the pool discards this connection. */
     private void onConnectionError(JMSException e) {
-        broken = true;
         ConnectionEvent event = new ConnectionEvent(this, ConnectionEvent.CONNECTION_ERROR_OCCURRED, e);
         listeners.forEach(listener -> listener.connectionErrorOccurred(event));
     }
 
     private void attach(PooledSession handle) throws ResourceException {
         try {
-            ensureConnected();
             handle.attach(this);
         } catch (JMSException e) {
             throw new ResourceException("no session: " + e.getMessage(), e);
         }
-        synchronized (this) {
-            handles.add(handle);
-        }
+        addHandle(handle);
     }
 
     /** Creates a session. In a container transaction the requested mode is ignored [JMS 3.1 §12.5]. */
-    JmsSession createSession(PooledSession.Options options) throws JMSException {
+    JmsSession createSession(Login login, PooledSession.Options options) throws JMSException {
         int mode = isInTransaction() ? Session.AUTO_ACKNOWLEDGE : options.sessionMode();
-        return ensureConnected().createSession(mode, options.domain(), options.temporaries());
+        return connectionOf(login).client().createSession(mode, options.domain(), options.temporaries());
     }
 
-    private synchronized @Nullable RepriseConnection currentConnection() {
-        return connection;
-    }
-
-    private synchronized RepriseConnection ensureConnected() throws JMSException {
+    private synchronized UserConnection connectionOf(Login login) throws JMSException {
         if (destroyed) {
             throw new jakarta.jms.IllegalStateException("the connection was destroyed");
         }
-        if (connection == null) {
-            RepriseConnection opened = connect();
-            opened.setExceptionListener(this::onConnectionError);
-            participant.connectionOpened(opened::branch);
-            connection = opened;
+        UserConnection user = users.find(login);
+        if (user == null) {
+            user = UserConnection.open(factory, vpnName, login);
+            users.add(user);
         }
-        return connection;
-    }
-
-    private RepriseConnection connect() throws JMSException {
-        try {
-            AdapterEnvironment environment = adapter.environment();
-            BrokerSpi broker = environment.engine().broker();
-            RepriseConnection opened = RepriseConnection.open(
-                    broker,
-                    Caller.client(vpnName, login.authenticate(broker, vpnName)),
-                    settings,
-                    environment.shortTasks());
-            opened.branch().refuseWorkWhen(environment.transactions()::isRolledBack);
-            stopWatchingVpn =
-                    broker.shared(VpnEndListeners.class, VpnEndListeners::new).add(vpnName, reason -> broken = true);
-            return opened;
-        } catch (BrokerException e) {
-            throw JmsErrors.of(e);
-        }
+        return user;
     }
 }

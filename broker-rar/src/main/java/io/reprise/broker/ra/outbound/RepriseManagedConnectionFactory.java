@@ -48,6 +48,7 @@ public class RepriseManagedConnectionFactory
     private String password = "";
     private String deserializationAllowList = "*";
     private boolean sendDirect;
+    private boolean tracking = true;
     private String connectionMode = ConnectionMode.LOCAL_TRANSACTIONS.toString();
     private String startupTimeout = "PT60S";
     private transient @Nullable ResourceAdapter resourceAdapter;
@@ -100,7 +101,7 @@ public class RepriseManagedConnectionFactory
     public ManagedConnection createManagedConnection(Subject subject, ConnectionRequestInfo request)
             throws ResourceException {
         try {
-            return new RepriseManagedConnection(adapter(), vpnOf(request), login(subject, request), settings());
+            return new RepriseManagedConnection(this, vpnOf(request), login(subject, request));
         } catch (BrokerException e) {
             throw new UnavailableException(e.getMessage(), e);
         }
@@ -111,7 +112,7 @@ public class RepriseManagedConnectionFactory
         return request instanceof SessionRequest sessionRequest ? sessionRequest.vpnName() : vpn;
     }
 
-    private Login login(@Nullable Subject subject, @Nullable ConnectionRequestInfo request) {
+    Login login(@Nullable Subject subject, @Nullable ConnectionRequestInfo request) {
         if (request instanceof SessionRequest sessionRequest
                 && !sessionRequest.login().equals(Login.NONE)) {
             return sessionRequest.login();
@@ -139,15 +140,14 @@ public class RepriseManagedConnectionFactory
         return invalid;
     }
 
-    /** Returns any valid connection with the same VPN and user, because each handle gets a new session. */
+    /** Returns any valid connection to the same VPN, because each handle gets a new session of its own user. */
     @Override
     public @Nullable ManagedConnection matchManagedConnections(
             Set connections, Subject subject, ConnectionRequestInfo request) {
         for (Object connection : connections) {
             if (connection instanceof RepriseManagedConnection candidate
                     && candidate.isValid()
-                    && candidate.vpnName().equals(vpnOf(request))
-                    && candidate.login().equals(login(subject, request))) {
+                    && candidate.vpnName().equals(vpnOf(request))) {
                 return candidate;
             }
         }
@@ -233,6 +233,15 @@ public class RepriseManagedConnectionFactory
         sendDirect = value;
     }
 
+    /** Returns whether the pool destroys a connection that has open handles when its transaction ends [WILDFLY.md 97]. */
+    public Boolean getTracking() {
+        return tracking;
+    }
+
+    public void setTracking(Boolean value) {
+        tracking = value;
+    }
+
     @Override
     public @Nullable ResourceAdapter getResourceAdapter() {
         return resourceAdapter;
@@ -263,6 +272,7 @@ public class RepriseManagedConnectionFactory
                 && deserializationAllowList.equals(that.deserializationAllowList)
                 && connectionMode.equals(that.connectionMode)
                 && startupTimeout.equals(that.startupTimeout)
+                && tracking == that.tracking
                 && sendDirect == that.sendDirect;
     }
 

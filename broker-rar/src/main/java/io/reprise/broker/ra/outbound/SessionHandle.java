@@ -54,10 +54,12 @@ final class SessionHandle implements QueueSession, TopicSession, XAQueueSession,
     }
 
     JmsSession session() throws IllegalStateException {
+        pooled.beforeUse();
         return pooled.session();
     }
 
     private RepriseManagedConnection connection() throws IllegalStateException {
+        pooled.beforeUse();
         return pooled.connection();
     }
 

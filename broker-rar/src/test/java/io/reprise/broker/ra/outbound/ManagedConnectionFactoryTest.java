@@ -11,7 +11,14 @@ import io.reprise.broker.ra.environment.Login;
 import io.reprise.broker.ra.fake.ManualAdapterExecutor;
 import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.TestTransactions;
+import io.reprise.broker.ra.jms.Domain;
+import io.reprise.broker.ra.jms.TemporaryDestinations;
+import jakarta.jms.Session;
 import jakarta.resource.ResourceException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import jakarta.resource.spi.ManagedConnection;
 import java.time.InstantSource;
 import java.util.Set;
@@ -23,35 +30,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the managed connection factory as the container's pool uses it. */
-class ManagedConnectionFactoryTest {
+class ManagedConnectionFactoryTest extends PoolFixture {
     private static final SessionRequest REQUEST = new SessionRequest("shop", Login.NONE);
 
-    @RegisterExtension
-    final ObservedBroker broker = new ObservedBroker();
-
-    private final Subject subject = new Subject();
-    private final RepriseManagedConnectionFactory factory = new RepriseManagedConnectionFactory();
-
-    @BeforeEach
-    void startAdapter() {
-        ManualAdapterExecutor works = new ManualAdapterExecutor(broker);
-        EngineAccess engine = new EngineAccess(works, () -> broker::spi);
-        engine.open();
-        works.runAll();
-        factory.setResourceAdapter(new RepriseResourceAdapter() {
-            @Override
-            public AdapterEnvironment environment() {
-                return new AdapterEnvironment(engine, works, TestTransactions.server(), InstantSource.system());
-            }
-        });
-    }
-
     @Test
-    void anIdleConnectionIsInvalidOnceItsVpnIsDeleted() throws ResourceException {
+    void anIdleConnectionIsInvalidOnceItsVpnIsDeleted() throws Exception {
         broker.createVpn("shop");
         factory.setVpn("shop");
         ManagedConnection pooled = factory.createManagedConnection(subject, REQUEST);
-        pooled.getConnection(subject, REQUEST);
+        ((PooledSession) pooled.getConnection(subject, REQUEST))
+                .open(new PooledSession.Options(Session.AUTO_ACKNOWLEDGE, Domain.ANY, new TemporaryDestinations()));
         pooled.cleanup();
         assertThat(factory.getInvalidConnections(Set.of(pooled))).isEmpty();
         assertThat(factory.matchManagedConnections(Set.of(pooled), subject, REQUEST))
@@ -65,6 +53,20 @@ class ManagedConnectionFactoryTest {
         assertThat(factory.matchManagedConnections(Set.of(pooled), subject, REQUEST))
                 .isNull();
         pooled.destroy();
+    }
+
+    @Test
+    void eachFactoryInterfaceDeclaresTheSameProperties() throws Exception {
+        String descriptor = Files.readString(Path.of("src/main/rar/META-INF/ra.xml"));
+
+        List<String> properties = Stream.of(descriptor.split("<connection-definition>", -1))
+                .filter(definition -> definition.contains("<connectionfactory-interface>jakarta.jms."))
+                .map(definition -> definition.substring(
+                        definition.indexOf("<config-property>"), definition.indexOf("<connectionfactory-interface>")))
+                .map(declarations -> declarations.replaceAll("<description>.*|\\s", ""))
+                .toList();
+
+        assertThat(properties).hasSize(3).containsOnly(properties.get(0));
     }
 
     @Test

@@ -1,0 +1,9 @@
+package io.reprise.broker.ra.outbound;
+
+import java.io.Serial;
+
+/** Serves a definition with the interface {@code TopicConnectionFactory}. The server needs a separate class for each interface. */
+public class TopicManagedConnectionFactory extends RepriseManagedConnectionFactory {
+    @Serial
+    private static final long serialVersionUID = 1L;
+}
