@@ -20,12 +20,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class RepriseBrowser implements QueueBrowser {
     private final RepriseSession session;
+    private final Queue given;
     private final RepriseQueue queue;
     private final @Nullable String selector;
     private boolean closed;
 
-    RepriseBrowser(RepriseSession session, RepriseQueue queue, @Nullable String selector) {
+    RepriseBrowser(RepriseSession session, Queue given, RepriseQueue queue, @Nullable String selector) {
         this.session = session;
+        this.given = given;
         this.queue = queue;
         this.selector = selector;
     }
@@ -33,7 +35,7 @@ final class RepriseBrowser implements QueueBrowser {
     @Override
     public Queue getQueue() throws JMSException {
         requireOpen();
-        return queue;
+        return given;
     }
 
     @Override

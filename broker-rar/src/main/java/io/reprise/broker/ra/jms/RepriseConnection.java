@@ -44,6 +44,8 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
     /** Null on a pooled connection, which shares its client id with the rest of the pool. */
     private @Nullable ClientIds clientIds;
 
+    private volatile boolean closing;
+
     RepriseConnection(InVmProvider provider) throws JMSException {
         super(provider.connectionInfo(), provider);
         this.info = provider.connectionInfo();
@@ -223,6 +225,20 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
         } finally {
             gate.setOpen(isStarted());
         }
+    }
+
+    @Override
+    public void close() throws JMSException {
+        closing = true;
+        try {
+            super.close();
+        } finally {
+            closing = isClosed(); // A connection refuses to be closed by its own listener.
+        }
+    }
+
+    boolean isClosing() {
+        return closing && !isStarted();
     }
 
     /** Does nothing. The session checks ownership by name, so that copies such as JMSReplyTo also work. */

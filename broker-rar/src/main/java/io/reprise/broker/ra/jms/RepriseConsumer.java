@@ -3,6 +3,7 @@ package io.reprise.broker.ra.jms;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.ra.jms.session.ClientDelivery;
 import io.reprise.broker.ra.jms.session.StartGate;
+import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
@@ -20,19 +21,24 @@ import org.jspecify.annotations.Nullable;
  * is a subclass, because the library's constructor queries the kind before this class's fields are set.
  */
 class RepriseConsumer extends JmsMessageConsumer implements QueueReceiver, TopicSubscriber {
+    private final Destination given;
     private final StartGate.Receiver receiver;
 
     /** The library asks for a listener's next message only after the listener has returned, so this is the one that it gets. */
     private volatile @Nullable Delivery latest;
 
+    /** The destination that the application passed in, which it gets back, and the broker's name for it. */
+    record Source(Destination given, JmsDestination resolved) {}
+
     RepriseConsumer(
             RepriseSession session,
-            JmsDestination destination,
+            Source source,
             @Nullable String subscriptionName,
             @Nullable String selector,
             boolean noLocal)
             throws JMSException {
-        super(session.nextConsumerId(), session, destination, subscriptionName, selector, noLocal);
+        super(session.nextConsumerId(), session, source.resolved(), subscriptionName, selector, noLocal);
+        this.given = source.given();
         this.receiver = session.gate().receiver(this::requireUsable, closed::get);
     }
 
@@ -55,13 +61,13 @@ class RepriseConsumer extends JmsMessageConsumer implements QueueReceiver, Topic
     @Override
     public @Nullable Queue getQueue() throws JMSException {
         checkClosed();
-        return getDestination() instanceof Queue queue ? queue : null;
+        return getDestination().isQueue() && given instanceof Queue queue ? queue : null;
     }
 
     @Override
     public @Nullable Topic getTopic() throws JMSException {
         checkClosed();
-        return getDestination() instanceof Topic topic ? topic : null;
+        return getDestination().isTopic() && given instanceof Topic topic ? topic : null;
     }
 
     @Override
@@ -111,6 +117,12 @@ class RepriseConsumer extends JmsMessageConsumer implements QueueReceiver, Topic
         }
     }
 
+    /** After each listener call, Qpid JMS requests a pull consumer's next message. It logs an error if the session has closed meanwhile. */
+    @Override
+    public boolean isPullConsumer() {
+        return super.isPullConsumer() && (messageListener == null || !((RepriseSession) session).isClosing());
+    }
+
     /** Starts only if the connection is started. Qpid JMS also calls this after a rollback on a stopped connection. */
     @Override
     public void start() {
@@ -131,7 +143,7 @@ class RepriseConsumer extends JmsMessageConsumer implements QueueReceiver, Topic
     }
 
     static final class Durable extends RepriseConsumer {
-        Durable(RepriseSession session, JmsDestination topic, String name, @Nullable String selector, boolean noLocal)
+        Durable(RepriseSession session, Source topic, String name, @Nullable String selector, boolean noLocal)
                 throws JMSException {
             super(session, topic, name, selector, noLocal);
         }
@@ -143,7 +155,7 @@ class RepriseConsumer extends JmsMessageConsumer implements QueueReceiver, Topic
     }
 
     static final class Shared extends RepriseConsumer {
-        Shared(RepriseSession session, JmsDestination topic, String name, @Nullable String selector)
+        Shared(RepriseSession session, Source topic, String name, @Nullable String selector)
                 throws JMSException {
             super(session, topic, name, selector, false);
         }
@@ -155,7 +167,7 @@ class RepriseConsumer extends JmsMessageConsumer implements QueueReceiver, Topic
     }
 
     static final class SharedDurable extends RepriseConsumer {
-        SharedDurable(RepriseSession session, JmsDestination topic, String name, @Nullable String selector)
+        SharedDurable(RepriseSession session, Source topic, String name, @Nullable String selector)
                 throws JMSException {
             super(session, topic, name, selector, false);
         }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public class RepriseProducer extends JmsProducer {
     private final SendingSession session;
     private final Map<String, byte[]> binary = new HashMap<>(0);
+    private @Nullable Destination replyTo;
 
     public RepriseProducer(JmsSession session, JmsMessageProducer producer) {
         super(session, producer);
@@ -51,6 +52,19 @@ public class RepriseProducer extends JmsProducer {
     public JMSProducer clearProperties() {
         binary.clear();
         return super.clearProperties();
+    }
+
+    /** Keeps the application's own object. The library converts another provider's to one that does not equal it. */
+    @Override
+    public JMSProducer setJMSReplyTo(@Nullable Destination destination) {
+        super.setJMSReplyTo(destination);
+        replyTo = destination;
+        return this;
+    }
+
+    @Override
+    public @Nullable Destination getJMSReplyTo() {
+        return replyTo;
     }
 
     @Override

@@ -64,6 +64,10 @@ class RepriseSession extends SendingSession {
         start();
     }
 
+    boolean isClosing() {
+        return isClosed() || ((RepriseConnection) getConnection()).isClosing();
+    }
+
     boolean isDelivering() {
         return isStarted();
     }
@@ -101,7 +105,7 @@ class RepriseSession extends SendingSession {
 
         checkClosed();
         return new SenderAndPublisher(
-                getNextProducerId(), this, destination == null ? null : resolve(destination, true));
+                getNextProducerId(), this, destination, destination == null ? null : resolve(destination, true));
     }
 
     @Override
@@ -122,7 +126,7 @@ class RepriseSession extends SendingSession {
         RepriseQueue resolvedQueue = new RepriseQueue(resolve(queue, false).getAddress());
         String normalizedSelector = selector == null || selector.isBlank() ? null : selector.strip();
         browse(resolvedQueue, normalizedSelector);
-        return new RepriseBrowser(this, resolvedQueue, normalizedSelector);
+        return new RepriseBrowser(this, queue, resolvedQueue, normalizedSelector);
     }
 
     /** Starts browsing. Fails if the queue is missing or has options, or if the selector is invalid. */
@@ -179,9 +183,9 @@ class RepriseSession extends SendingSession {
     @Override
     public TopicSubscriber createDurableSubscriber(Topic topic, String name, @Nullable String selector, boolean noLocal)
             throws JMSException {
-        JmsDestination destination = resolveForSubscription(topic, name);
+        RepriseConsumer.Source source = resolveForSubscription(topic, name);
         checkClientIDWasSetExplicitly();
-        return new RepriseConsumer.Durable(this, destination, name, selector, noLocal);
+        return new RepriseConsumer.Durable(this, source, name, selector, noLocal);
     }
 
     @Override
@@ -215,17 +219,17 @@ class RepriseSession extends SendingSession {
         return declaredQueues.resolveOrCreate(Destinations.canonical(resolved), sending);
     }
 
-    private JmsDestination resolveForSubscription(Topic topic, String subscriptionName) throws JMSException {
+    private RepriseConsumer.Source resolveForSubscription(Topic topic, String subscriptionName) throws JMSException {
         domain.requireTopics();
-        JmsDestination destination = resolveForConsumer(topic);
+        RepriseConsumer.Source source = resolveForConsumer(topic);
         requireName("subscription", subscriptionName);
-        return destination;
+        return source;
     }
 
-    private JmsDestination resolveForConsumer(Destination destination) throws JMSException {
+    private RepriseConsumer.Source resolveForConsumer(Destination destination) throws JMSException {
         JmsDestination resolved = resolve(destination, false);
         temporaries.requireOwn(resolved);
-        return resolved;
+        return new RepriseConsumer.Source(destination, resolved);
     }
 
     private static String requireName(String kind, @Nullable String name) throws InvalidDestinationException {

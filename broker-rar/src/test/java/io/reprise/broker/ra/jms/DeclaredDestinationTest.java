@@ -18,6 +18,10 @@ import jakarta.jms.MessageConsumer;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import jakarta.jms.Topic;
+import jakarta.jms.JMSContext;
+import jakarta.jms.QueueReceiver;
+import jakarta.jms.TopicPublisher;
+import jakarta.jms.TopicSubscriber;
 import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,6 +65,18 @@ final class DeclaredDestinationTest extends ClientFixture {
         send(() -> "shop_shop_shop_java:app/jms/orders");
 
         assertThat(vpn.queue("shop_shop_shop_java:app/jms/orders").waiting()).hasSize(1);
+    }
+
+    @Test
+    void handlesReturnTheObjectThatTheyWereGiven() throws JMSException {
+        assertThat(session.createProducer(invoices).getDestination()).isSameAs(invoices);
+        assertThat(((TopicPublisher) session.createProducer(news)).getTopic()).isSameAs(news);
+        assertThat(((QueueReceiver) session.createConsumer(invoices)).getQueue()).isSameAs(invoices);
+        assertThat(((TopicSubscriber) session.createSharedConsumer(news, "all")).getTopic()).isSameAs(news);
+        assertThat(session.createBrowser(invoices).getQueue()).isSameAs(invoices);
+        try (JMSContext context = factory.createContext()) {
+            assertThat(context.createProducer().setJMSReplyTo(invoices).getJMSReplyTo()).isSameAs(invoices);
+        }
     }
 
     @Test

@@ -215,6 +215,21 @@ class ConnectionFactoriesIT {
     }
 
     @Test
+    void closingWhileAListenerFinishesLogsNoError() throws Exception {
+        for (int i = 0; i < 60; i++) {
+            CompletableFuture<Message> heard = new CompletableFuture<>();
+            try (JMSContext context = unmanaged.createContext()) {
+                send(context, "hello");
+                context.createConsumer(context.createQueue(QUEUE)).setMessageListener(heard::complete);
+                heard.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            }
+        }
+
+        assertThat(drain()).isEmpty();
+        assertThat(logged("credit replenishment")).isEmpty();
+    }
+
+    @Test
     void temporaryQueueLivesAsLongAsItsConnection() throws JMSException {
         Queue temporary;
         try (Connection connection = managed.createConnection()) {

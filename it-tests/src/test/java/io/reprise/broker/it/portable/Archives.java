@@ -34,6 +34,10 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 
 /** Builds the archives of the portable applications. */
 public final class Archives {
+    /** The entry that docs/migrating.md prescribes for a factory definition that names the adapter. */
+    static final StringAsset ADAPTER_MANIFEST =
+            new StringAsset("Dependencies: deployment.broker-ear.ear.broker-rar.rar\n");
+
     private Archives() {}
 
     public static WebArchive annotations() {
@@ -85,10 +89,9 @@ public final class Archives {
         return war("factory", OwnFactoryServlet.class, ParcelBean.class);
     }
 
-    /** Has the manifest entry that docs/migrating.md prescribes. */
     static WebArchive ownFactoryOnReprise() {
         return war("redirected", RepriseFactoryServlet.class, ParcelBean.class)
-                .setManifest(new StringAsset("Dependencies: deployment.broker-ear.ear.broker-rar.rar\n"));
+                .setManifest(ADAPTER_MANIFEST);
     }
 
     static WebArchive war(String name, Class<?>... classes) {

@@ -25,6 +25,11 @@ final class Comparison {
         WebArchive application = Archives.war("comparison")
                 .addPackage(ComparisonServlet.class.getPackage())
                 .addAsLibraries(SpringLibraries.withCamel());
+        if (broker.equals("artemis")) {
+            application.addClass(FactoryOnArtemis.class);
+        } else {
+            application.addClass(FactoryOnReprise.class).setManifest(Archives.ADAPTER_MANIFEST);
+        }
         try (ServerManagement management = ShippedServer.management()) {
             management.deploy(application);
             try {

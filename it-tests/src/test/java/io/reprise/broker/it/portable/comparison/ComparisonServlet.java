@@ -37,7 +37,8 @@ public class ComparisonServlet extends ScenarioServlet {
                 new ReplyScenarios(),
                 new SizeScenarios(),
                 new SpringScenarios(),
-                new CamelScenarios())) {
+                new CamelScenarios(),
+                new FactoryScenarios())) {
             group.printTo(out);
         }
     }
