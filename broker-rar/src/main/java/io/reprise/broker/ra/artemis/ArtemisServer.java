@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.artemis;
 
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.spi.artemis.ArtemisConfiguration;
 import io.reprise.broker.ra.artemis.ArtemisSnapshot.Destination;
 import io.reprise.broker.ra.server.ManagementResource;
 import io.reprise.broker.ra.server.ServerController;
@@ -86,13 +87,13 @@ public final class ArtemisServer {
     private static ArtemisSnapshot read(Set<String> bridged) {
         Map<String, Destination> queues = destinations("jms-queue", bridged);
         Map<String, Destination> topics = destinations("jms-topic", bridged);
-        Set<String> remote = remoteConnectors();
+        Set<String> elsewhere = connectorsToOtherBrokers();
         return new ArtemisSnapshot(
                 queues,
                 topics,
-                serverFactories(remote),
+                serverFactories(elsewhere),
                 deployed("server=*/pooled-connection-factory")
-                        .filter(factory -> reachesThisServer(factory, remote))
+                        .filter(factory -> reachesEmbeddedArtemis(factory, elsewhere))
                         .map(ManagementResource::deployment)
                         .distinct()
                         .filter(deployment -> !isFullyBridged(deployment, queues, topics))
@@ -101,14 +102,27 @@ public final class ArtemisServer {
                 ArtemisNames.isReplaceMode());
     }
 
-    private static List<String> serverFactories(Set<String> remoteConnectors) {
+    private static List<String> serverFactories(Set<String> elsewhere) {
         return Stream.of("server=*/pooled-connection-factory", "server=*/connection-factory")
                 .flatMap(type -> configured(type))
-                .filter(factory -> reachesThisServer(factory, remoteConnectors))
+                .filter(factory -> reachesEmbeddedArtemis(factory, elsewhere))
                 .flatMap(ArtemisServer::entries)
                 .filter(name -> INTENTIONAL_FACTORIES.stream().noneMatch(relative(name)::startsWith))
                 .sorted()
                 .toList();
+    }
+
+    /** In replace mode, Reprise answers an HTTP connector whose acceptor the setup has removed. */
+    private static Set<String> connectorsToOtherBrokers() {
+        Set<String> acceptors = names("http-acceptor").collect(Collectors.toSet());
+        Stream<String> toReprise = configured("server=*/http-connector")
+                .filter(connector -> !acceptors.contains(connector.text("endpoint")))
+                .map(ManagementResource::name);
+        return Stream.concat(remoteConnectors().stream(), toReprise).collect(Collectors.toSet());
+    }
+
+    private static Stream<String> names(String type) {
+        return configured("server=*/" + type).map(ManagementResource::name);
     }
 
     /** Returns the connectors whose socket binding is an outbound one. */
@@ -124,9 +138,17 @@ public final class ArtemisServer {
                 .collect(Collectors.toSet());
     }
 
-    private static boolean reachesThisServer(ManagementResource factory, Set<String> remoteConnectors) {
+    private static boolean reachesEmbeddedArtemis(ManagementResource factory, Set<String> elsewhere) {
         List<String> connectors = factory.texts("connectors");
-        return connectors.isEmpty() || !remoteConnectors.containsAll(connectors);
+        if (!connectors.isEmpty()) {
+            return !elsewhere.containsAll(connectors);
+        }
+        Set<String> all = Stream.of("in-vm-connector", "http-connector", "remote-connector", "connector")
+                .flatMap(ArtemisServer::names)
+                .collect(Collectors.toSet());
+        return ArtemisConfiguration.defaultConnector(all)
+                .filter(elsewhere::contains)
+                .isEmpty();
     }
 
     /** Whether the deployment declares destinations, and all of them are bridged. */

@@ -155,8 +155,7 @@ class RepriseConsumer extends JmsMessageConsumer implements QueueReceiver, Topic
     }
 
     static final class Shared extends RepriseConsumer {
-        Shared(RepriseSession session, Source topic, String name, @Nullable String selector)
-                throws JMSException {
+        Shared(RepriseSession session, Source topic, String name, @Nullable String selector) throws JMSException {
             super(session, topic, name, selector, false);
         }
 

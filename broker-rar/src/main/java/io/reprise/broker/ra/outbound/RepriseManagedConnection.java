@@ -135,7 +135,10 @@ sealed class RepriseManagedConnection implements ManagedConnection permits Unpoo
     /** Takes a client connection without sessions back, if it is of use. */
     void keepOrClose(UserConnection user) {
         synchronized (this) {
-            if (!destroyed && !user.isBroken() && users.find(user.login()) == null && users.all().size() < MAX_IDLE_USERS) {
+            if (!destroyed
+                    && !user.isBroken()
+                    && users.find(user.login()) == null
+                    && users.all().size() < MAX_IDLE_USERS) {
                 users.add(user);
                 return;
             }

@@ -11,15 +11,15 @@ import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.spi.management.Alarms;
 import jakarta.jms.InvalidDestinationException;
+import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSSecurityException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Queue;
+import jakarta.jms.QueueReceiver;
 import jakarta.jms.Session;
 import jakarta.jms.Topic;
-import jakarta.jms.JMSContext;
-import jakarta.jms.QueueReceiver;
 import jakarta.jms.TopicPublisher;
 import jakarta.jms.TopicSubscriber;
 import java.time.Instant;
@@ -71,11 +71,14 @@ final class DeclaredDestinationTest extends ClientFixture {
     void handlesReturnTheObjectThatTheyWereGiven() throws JMSException {
         assertThat(session.createProducer(invoices).getDestination()).isSameAs(invoices);
         assertThat(((TopicPublisher) session.createProducer(news)).getTopic()).isSameAs(news);
-        assertThat(((QueueReceiver) session.createConsumer(invoices)).getQueue()).isSameAs(invoices);
-        assertThat(((TopicSubscriber) session.createSharedConsumer(news, "all")).getTopic()).isSameAs(news);
+        assertThat(((QueueReceiver) session.createConsumer(invoices)).getQueue())
+                .isSameAs(invoices);
+        assertThat(((TopicSubscriber) session.createSharedConsumer(news, "all")).getTopic())
+                .isSameAs(news);
         assertThat(session.createBrowser(invoices).getQueue()).isSameAs(invoices);
         try (JMSContext context = factory.createContext()) {
-            assertThat(context.createProducer().setJMSReplyTo(invoices).getJMSReplyTo()).isSameAs(invoices);
+            assertThat(context.createProducer().setJMSReplyTo(invoices).getJMSReplyTo())
+                    .isSameAs(invoices);
         }
     }
 

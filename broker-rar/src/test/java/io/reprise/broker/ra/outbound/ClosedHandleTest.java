@@ -2,6 +2,7 @@ package io.reprise.broker.ra.outbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.ra.environment.Login;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.Destination;
@@ -34,7 +35,7 @@ class ClosedHandleTest extends PoolFixture {
     @Test
     void everyMethodThrowsIllegalState() throws Exception {
         broker.vpn("default").createQueue("orders");
-        ManagedConnection pooled = factory.createManagedConnection(subject, null);
+        ManagedConnection pooled = factory.createManagedConnection(subject, new SessionRequest("default", Login.NONE));
         ConnectionFactory connections = (ConnectionFactory)
                 factory.createConnectionFactory((managed, request) -> pooled.getConnection(subject, request));
         Connection connection = connections.createConnection();

@@ -275,12 +275,14 @@ class PooledFactoriesIT {
     }
 
     private static List<String> drain() throws Exception {
-        try (JMSContext context = factory("java:/jms/RepriseUnmanagedConnectionFactory").createContext()) {
+        try (JMSContext context =
+                factory("java:/jms/RepriseUnmanagedConnectionFactory").createContext()) {
             Queue queue = context.createQueue(QUEUE);
             Enumeration<?> waiting = context.createBrowser(queue).getEnumeration();
             JMSConsumer consumer = context.createConsumer(queue);
             List<String> texts = new ArrayList<>();
-            Collections.list(waiting).forEach(message -> texts.add(consumer.receiveBody(String.class, TIMEOUT.toMillis())));
+            Collections.list(waiting)
+                    .forEach(message -> texts.add(consumer.receiveBody(String.class, TIMEOUT.toMillis())));
             return texts;
         }
     }

@@ -90,8 +90,7 @@ public final class Archives {
     }
 
     static WebArchive ownFactoryOnReprise() {
-        return war("redirected", RepriseFactoryServlet.class, ParcelBean.class)
-                .setManifest(ADAPTER_MANIFEST);
+        return war("redirected", RepriseFactoryServlet.class, ParcelBean.class).setManifest(ADAPTER_MANIFEST);
     }
 
     static WebArchive war(String name, Class<?>... classes) {

@@ -14,6 +14,7 @@ record ApplicationChecks(
         String defaultAdapter,
         Destinations destinations,
         SecurityChecks security,
+        FactoryChecks factories,
         Report report) {
     private static final Pattern MODULE = Pattern.compile("([^/!]+)\\.(?:ear|war|jar)(?=!?/)");
 
@@ -59,17 +60,12 @@ record ApplicationChecks(
         return String.join("_", archives.get(0), module, component, definition.jndiName());
     }
 
-    void factory(Definition definition) {
-        boolean remote = definition.properties().containsKey("connectors")
-                && !"in-vm".equals(definition.properties().get("connectors"));
-        if (isArtemis(definition.adapter()) && !remote) {
-            report.problem(
-                    definition.file(),
-                    new Finding(
-                            "connection factory definition " + definition.jndiName(),
-                            "",
-                            "It sends to Artemis, so beans on Reprise do not get its messages.",
-                            "Use the default factory, name Reprise's adapter in the definition, or bridge its queues."));
+    void factory(FactoryChecks.Factory factory) {
+        String adapter = factory.definition().adapter();
+        if (isArtemis(adapter)) {
+            factories.onArtemis(factory);
+        } else if (adapter.matches(".*#broker-rar(\\.rar)?")) {
+            factories.onReprise(factory);
         }
     }
 

@@ -72,7 +72,7 @@ record ApplicationReader(ApplicationChecks checks, Expressions expressions) {
                         definition(destination),
                         destination.childText("interface-name"),
                         destination.childText("destination-name")));
-        root.descendants("jms-connection-factory").forEach(factory -> checks.factory(definition(factory)));
+        root.descendants("jms-connection-factory").forEach(factory -> checks.factory(factory(factory)));
         root.descendants("message-driven").forEach(bean -> {
             String name = bean.childText("ejb-name");
             String adapter = root.descendants("resource-adapter-binding")
@@ -88,6 +88,27 @@ record ApplicationReader(ApplicationChecks checks, Expressions expressions) {
                             bean.all("activation-config", "activation-config-property"),
                             "activation-config-property-"));
         });
+    }
+
+    /** The user is not resolved, because only its presence matters. */
+    private static FactoryChecks.Factory factory(Xml element) {
+        return new FactoryChecks.Factory(
+                definition(element),
+                element.childText("interface-name"),
+                element.all("user").stream()
+                        .anyMatch(user -> !user.element().getTextContent().isBlank()),
+                FactoryChecks.REQUIRED_ELEMENTS.stream()
+                        .filter(tag -> element.all(tag).isEmpty())
+                        .toList());
+    }
+
+    private FactoryChecks.Factory factory(String file, AnnotationInstance annotation) {
+        AnnotationValue user = annotation.value("user");
+        return new FactoryChecks.Factory(
+                definition(file, annotation),
+                text(file, annotation, "interfaceName"),
+                user != null && !user.asString().isEmpty(),
+                List.of());
     }
 
     private static Definition definition(Xml element) {
@@ -149,7 +170,7 @@ record ApplicationReader(ApplicationChecks checks, Expressions expressions) {
                         text(file, destination, "interfaceName"),
                         text(file, destination, "destinationName")));
         annotations(type, "jms.JMSConnectionFactoryDefinition")
-                .forEach(factory -> checks.factory(definition(file, factory)));
+                .forEach(factory -> checks.factory(factory(file, factory)));
         type.annotations().stream()
                 .filter(annotation -> annotation.name().toString().endsWith("jms.JMSPasswordCredential"))
                 .forEach(credential -> checks.user(

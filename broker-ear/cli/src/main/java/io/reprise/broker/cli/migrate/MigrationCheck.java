@@ -39,7 +39,10 @@ final class MigrationCheck {
         SecurityChecks security = SecurityChecks.beside(configurationFile, report);
         boolean installable = new VersionCheck(root, report).run();
         if (!installable && ServerFile.subsystem(root, ServerFile.MESSAGING).isEmpty()) {
-            check(applications, new ApplicationChecks(Set.of(), "", destinations, security, report));
+            check(
+                    applications,
+                    new ApplicationChecks(
+                            Set.of(), "", destinations, security, new FactoryChecks(Map.of(), report), report));
             return report;
         }
         ServerFile server = ServerFile.of(root);
@@ -53,7 +56,12 @@ final class MigrationCheck {
         check(
                 applications,
                 new ApplicationChecks(
-                        connections.inVmAdapters(), server.defaultAdapter(), destinations, security, report));
+                        connections.inVmAdapters(),
+                        server.defaultAdapter(),
+                        destinations,
+                        security,
+                        new FactoryChecks(server.connectorTags(), report),
+                        report));
         addDestinations(server);
         return report;
     }

@@ -5,6 +5,7 @@ import io.reprise.broker.model.spi.artemis.ArtemisConfiguration;
 import io.reprise.broker.model.spi.artemis.ArtemisConfiguration.Divert;
 import io.reprise.broker.model.spi.artemis.ArtemisConfiguration.Extra;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +45,16 @@ record ServerFile(Xml root, Xml messaging) {
 
     List<Xml> servers() {
         return messaging.all("server");
+    }
+
+    /** Returns the element name of each connector, by the connector's name. */
+    Map<String, String> connectorTags() {
+        Map<String, String> tags = new HashMap<>();
+        servers().stream()
+                .flatMap(server -> server.children().stream())
+                .filter(child -> child.tag().endsWith("connector"))
+                .forEach(connector -> tags.put(connector.name(), connector.tag()));
+        return tags;
     }
 
     static Stream<Xml> factories(Xml parent) {

@@ -2,6 +2,8 @@ package io.reprise.broker.model.spi.artemis;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * The parts of an Artemis server's configuration that affect messages, whether read from files or from the running server. Names
@@ -17,6 +19,13 @@ public record ArtemisConfiguration(
         List<Extra> extras) {
     public static final String QUEUE_PREFIX = "jms.queue.";
     public static final String TOPIC_PREFIX = "jms.topic.";
+
+    /** Returns the connector of a factory definition that names none. It is known only for WildFly's own set of connectors [WILDFLY.md 30]. */
+    public static Optional<String> defaultConnector(Set<String> connectors) {
+        return connectors.equals(Set.of("in-vm", "http-connector", "http-connector-throughput"))
+                ? Optional.of("http-connector")
+                : Optional.empty();
+    }
 
     /** @param filter a selector or core filter; empty for none */
     public record JmsQueue(String name, String filter, boolean durable) {}

@@ -54,7 +54,8 @@ final class FactoryScenarios extends Scenarios {
             return List.of(
                     same,
                     work.equals(session.createSender(work).getQueue()),
-                    work.toString().equals(session.createBrowser(work).getQueue().toString()),
+                    work.toString()
+                            .equals(session.createBrowser(work).getQueue().toString()),
                     outcome(receiver::getQueue));
         }
     }
