@@ -25,6 +25,7 @@ public final class SystemProperties {
             "hookConnections",
             "maxDeliveryThreads",
             "maxSequentialDeliveryFailures",
+            "maxUnconfirmedMessages",
             "outageExceptions",
             "overlapXa",
             "redeployOnRecovery",

@@ -13,6 +13,11 @@ public interface AdapterExecutor {
     /** Returns how many tasks wait for a thread. A long-running task should yield if there are any. */
     int waitingTasks();
 
+    /** Whether so many threads are unused that a task may keep its thread while another does its work. */
+    default boolean hasSpareThreads() {
+        return false;
+    }
+
     /** Declares that the calling task may from now on block for as long as an application likes. */
     default void beforeApplicationCode() {}
 

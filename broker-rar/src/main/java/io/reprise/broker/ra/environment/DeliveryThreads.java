@@ -168,6 +168,10 @@ public final class DeliveryThreads implements ApplicationThreads {
         return next;
     }
 
+    private synchronized boolean isLessThanHalfUsed() {
+        return running + waiting.get() < ceiling / 2;
+    }
+
     private synchronized void stopPolling() {
         isPolling.set(false);
         polling--;
@@ -227,6 +231,11 @@ public final class DeliveryThreads implements ApplicationThreads {
         @Override
         public int waitingTasks() {
             return waiting.get();
+        }
+
+        @Override
+        public boolean hasSpareThreads() {
+            return isLessThanHalfUsed();
         }
 
         @Override

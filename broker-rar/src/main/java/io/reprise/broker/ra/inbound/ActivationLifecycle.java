@@ -130,9 +130,7 @@ final class ActivationLifecycle {
         synchronized (this) {
             endBinding(ActivationPhase.BOUND, status.reason());
         }
-        if (flow.delivery().hasClosedSession()) {
-            sessionClosed(flow.delivery());
-        }
+        sessionClosed(flow.delivery()); // the flow may have ended while its sessions were starting
     }
 
     /** Handles the end of a flow once its last session has closed, or after a failover its first, so a slow delivery delays no others. */

@@ -6,6 +6,7 @@ import static io.reprise.broker.ra.inbound.ActivationProperty.FAILURE_PAUSE_INTE
 import static io.reprise.broker.ra.inbound.ActivationProperty.MAX_MESSAGES_PER_TRANSACTION;
 import static io.reprise.broker.ra.inbound.ActivationProperty.MAX_REDELIVERY;
 import static io.reprise.broker.ra.inbound.ActivationProperty.MAX_SEQUENTIAL_DELIVERY_FAILURES;
+import static io.reprise.broker.ra.inbound.ActivationProperty.MAX_UNCONFIRMED_MESSAGES;
 import static io.reprise.broker.ra.inbound.ActivationProperty.MIRROR;
 import static io.reprise.broker.ra.inbound.ActivationProperty.OUTAGE_EXCEPTIONS;
 import static io.reprise.broker.ra.inbound.ActivationProperty.PREFETCH;
@@ -42,6 +43,8 @@ import org.jspecify.annotations.Nullable;
 /** Validates activation properties and applies their defaults; see docs/reference/activation-properties.md. */
 final class ActivationParser {
     private static final int MAX_SESSIONS = 10_000;
+    private static final int DEFAULT_UNCONFIRMED = 256;
+    private static final int MAX_UNCONFIRMED = 1_000;
     private static final int MAX_BATCH_MESSAGES = 1_000;
     private static final int DEFAULT_SESSIONS = 15;
     private static final int BEANS_PER_PROCESSOR = 4;
@@ -77,8 +80,12 @@ final class ActivationParser {
             REPLAY_FROM);
 
     /** A system property can give all beans these. */
-    static final List<ActivationProperty> SERVER_WIDE =
-            List.of(MAX_SEQUENTIAL_DELIVERY_FAILURES, FAILURE_PAUSE_INTERVAL, OUTAGE_EXCEPTIONS, REJECT_EXCEPTIONS);
+    static final List<ActivationProperty> SERVER_WIDE = List.of(
+            MAX_SEQUENTIAL_DELIVERY_FAILURES,
+            FAILURE_PAUSE_INTERVAL,
+            OUTAGE_EXCEPTIONS,
+            REJECT_EXCEPTIONS,
+            MAX_UNCONFIRMED_MESSAGES);
 
     private final RawActivationProperties rawProperties;
 
@@ -291,12 +298,14 @@ final class ActivationParser {
     /** Parses the delivery settings. The default number of sessions is also limited per processor. */
     private ActivationSettings.Delivery delivery(int defaultSessions) {
         int processors = Runtime.getRuntime().availableProcessors();
+        int sessions = rawProperties.number(
+                MAX_SESSION, 1, MAX_SESSIONS, Math.min(defaultSessions, BEANS_PER_PROCESSOR * processors));
         return new ActivationSettings.Delivery(
                 rawProperties.oneOf(ACKNOWLEDGE_MODE, DUPS_OK).orElse(false),
-                rawProperties.number(
-                        MAX_SESSION, 1, MAX_SESSIONS, Math.min(defaultSessions, BEANS_PER_PROCESSOR * processors)),
+                sessions,
                 rawProperties.number(CONSUMER_MAX_RATE, Integer.MIN_VALUE, Integer.MAX_VALUE, -1),
                 rawProperties.number(MAX_MESSAGES_PER_TRANSACTION, 1, MAX_BATCH_MESSAGES, 1),
+                unconfirmed(sessions),
                 rawProperties
                         .duration(TRANSACTION_TIMEOUT, Duration.ofSeconds(1))
                         .orElse(Duration.ZERO),
@@ -306,6 +315,16 @@ final class ActivationParser {
                         .orElse(DeserializationAllowList.EVERYTHING),
                 rawProperties.text(SHARED_DATA_SOURCE),
                 rawProperties.flag(SHARED_DATA_SOURCE_REQUIRED));
+    }
+
+    /** A bean with one session may rely on getting at most its last message again. */
+    private ActivationSettings.Unconfirmed unconfirmed(int sessions) {
+        boolean setByBean = rawProperties.text(MAX_UNCONFIRMED_MESSAGES).isPresent();
+        rawProperties.defaultToSystemProperty(MAX_UNCONFIRMED_MESSAGES);
+        return new ActivationSettings.Unconfirmed(
+                rawProperties.number(
+                        MAX_UNCONFIRMED_MESSAGES, 0, MAX_UNCONFIRMED, sessions == 1 ? 0 : DEFAULT_UNCONFIRMED),
+                setByBean);
     }
 
     private ActivationSettings.Pause pause() {

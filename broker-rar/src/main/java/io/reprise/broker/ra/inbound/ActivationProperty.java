@@ -130,6 +130,11 @@ public enum ActivationProperty {
             "1–1000",
             "1",
             "How many waiting messages may [share a transaction](../jakarta-messaging.md#several-messages-per-transaction). More than 1 requires a container-managed transaction."),
+    MAX_UNCONFIRMED_MESSAGES(
+            "maxUnconfirmedMessages",
+            "0–1000",
+            "256; 0 with one session",
+            "How many finished messages may wait for the disk while the bean [gets its next ones](../jakarta-messaging.md#making-a-bean-faster). A crash can repeat them."),
     SHARED_DATA_SOURCE(
             "sharedDataSource",
             "the JNDI name of a JTA datasource; `none`",

@@ -75,6 +75,7 @@ public record ActivationSettings(
                 + ", consumerMaxRate=" + delivery.maxRatePerSecond() + ", transactionTimeout="
                 + delivery.transactionTimeout()
                 + ", maxMessagesPerTransaction=" + delivery.maxMessagesPerTransaction()
+                + ", maxUnconfirmedMessages=" + delivery.unconfirmed().maxMessages()
                 + ", stopTimeout=" + delivery.stopTimeout()
                 + ", setupAttempts=" + setup.attempts()
                 + ", setupInterval=" + setup.interval()
@@ -174,11 +175,19 @@ public record ActivationSettings(
             int maxSession,
             int maxRatePerSecond,
             int maxMessagesPerTransaction,
+            Unconfirmed unconfirmed,
             Duration transactionTimeout,
             Duration stopTimeout,
             DeserializationAllowList allowList,
             Optional<String> sharedDataSource,
             Optional<Boolean> sharedDataSourceRequired) {}
+
+    /**
+     * How many finished messages may wait for their commit while the bean goes on.
+     *
+     * @param setByBean false for the default and for the value of the system property
+     */
+    public record Unconfirmed(int maxMessages, boolean setByBean) {}
 
     /** Which failures pause the bean; see {@link PausePolicy}. */
     public record Pause(

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.management.Activations;
 import io.reprise.broker.model.spi.management.AdviceCode;
@@ -10,11 +11,15 @@ import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.server.ServerServices;
 import io.reprise.broker.ra.shared.SharingSettings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** The items of the production checklist that concern the settings of this server's beans. Thread-safe. */
 public final class BeanAdvice {
+    /** From this many messages on, a bean's speed matters. */
+    private static final int BACKLOG_MESSAGES = 1_000;
+
     private final BrokerSpi broker;
 
     private BeanAdvice(BrokerSpi broker) {
@@ -52,6 +57,7 @@ public final class BeanAdvice {
         beans().stream().filter(bean -> bean.isIn(vpn)).forEach(bean -> checkFactory(bean, report));
         for (BeanProfile bean : beansWithRedelivery(vpn)) {
             checkOutages(bean, report);
+            bean.waiting().ifPresent(waiting -> checkWaiting(bean, waiting, report));
             if (lacksDeliveryLimit(bean)) {
                 report.add(AdviceCode.NO_DELIVERY_LIMIT, bean.className(), "A poison message is redelivered for ever.");
             }
@@ -109,6 +115,46 @@ public final class BeanAdvice {
                     bean.className(),
                     "After failures in a row, it stays paused until an operator resumes it.");
         }
+    }
+
+    private void checkWaiting(BeanProfile bean, CommitTimes.Waiting waiting, Report report) {
+        List<String> remedies = remedies(bean, waiting.kind());
+        if (!remedies.isEmpty() && hasBacklog(bean.destination())) {
+            report.add(
+                    AdviceCode.BEAN_WAITS_FOR_COMMITS,
+                    bean.className(),
+                    "It has a backlog, and spends " + waiting.percent() + "% of its time waiting for commits. Set "
+                            + String.join(" or ", remedies) + ".");
+        }
+    }
+
+    /** Returns the properties that would help, and that the bean does not use yet. A bean that limits its rate wants none. */
+    private static List<String> remedies(BeanProfile bean, CommitTimes.Kind kind) {
+        ActivationSettings.Delivery settings = bean.settings().delivery();
+        boolean usesDatabase = kind == CommitTimes.Kind.USES_DATABASE;
+        boolean canRunAhead = !usesDatabase && (kind == CommitTimes.Kind.ACKNOWLEDGES || bean.sessions() > 1);
+        List<String> remedies = new ArrayList<>();
+        if (canRunAhead && settings.unconfirmed().maxMessages() == 0) {
+            remedies.add(ActivationProperty.MAX_UNCONFIRMED_MESSAGES.key());
+        }
+        if (usesDatabase && bean.sharing().isEmpty()) {
+            remedies.add(ActivationProperty.SHARED_DATA_SOURCE.key());
+        }
+        if (!canRunAhead && settings.maxMessagesPerTransaction() == 1) {
+            remedies.add(ActivationProperty.MAX_MESSAGES_PER_TRANSACTION.key());
+        }
+        return settings.maxRatePerSecond() > 0 ? List.of() : remedies;
+    }
+
+    /** Returns false while the bean has no durable endpoint. */
+    private boolean hasBacklog(ResolvedDestination source) {
+        VpnEndpoints endpoints = broker.routing().endpoints(Caller.management(source.vpnName()));
+        return !source.endpointName().isEmpty()
+                && endpoints.endpoint(source.kind(), source.endpointName()).isPresent()
+                && endpoints
+                                .endpointStatistics(source.kind(), source.endpointName())
+                                .spooledMsgCount()
+                        >= BACKLOG_MESSAGES;
     }
 
     /** Returns false while the bean has no durable endpoint. */

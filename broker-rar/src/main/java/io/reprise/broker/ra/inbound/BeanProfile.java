@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  * @param sharedResource the name under which its shared datasource takes part in transactions; empty if it has none
  * @param usedResources those that its transactions have used so far
  * @param unknownExceptions the outage and reject exceptions that it cannot load
+ * @param waiting present if it has lately spent most of its time waiting for commits
  */
 record BeanProfile(
         String activation,
@@ -20,7 +21,8 @@ record BeanProfile(
         Optional<SharingSettings> sharing,
         String sharedResource,
         UsedResources usedResources,
-        List<String> unknownExceptions) {
+        List<String> unknownExceptions,
+        Optional<CommitTimes.Waiting> waiting) {
     String className() {
         return activation.replaceFirst("#\\d+$", "");
     }

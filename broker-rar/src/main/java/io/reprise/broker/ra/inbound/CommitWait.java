@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 final class CommitWait {
     static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
+    /** The property with a message's group or partition key [JMS 3.1 §3.5.9]. */
+    static final String GROUP_ID = "JMSXGroupID";
+
     private final FlowCommits commits;
     private final ConsumerFlow flow;
     private final boolean onlySession;
@@ -41,7 +44,7 @@ final class CommitWait {
             awaitedIds = commits.unfinishedBefore(next);
             return awaitedIds.isEmpty();
         }
-        Object group = next.message().properties().get("JMSXGroupID");
+        Object group = next.message().properties().get(GROUP_ID);
         return group == null || admitsInGroup(next, group.toString());
     }
 

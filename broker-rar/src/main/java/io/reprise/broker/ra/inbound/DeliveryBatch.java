@@ -145,9 +145,15 @@ final class DeliveryBatch implements BeanEndpoint.Messages, AutoCloseable {
         bodyBytes += delivery.message().bodyLength();
         session.limit().rate().countDelivery();
         ClientMessageContext context = new ClientMessageContext(last().bean().allowList());
-        return delivery.doubted() && (mayGrow() || session.bean().outcomes().expectsUncountedFailures())
+        return delivery.doubted() && mayHaveFailedUncounted()
                 ? InboundMessages.redelivered(delivery, context)
                 : InboundMessages.of(delivery, context);
+    }
+
+    private boolean mayHaveFailedUncounted() {
+        return mayGrow()
+                || session.bean().outcomes().expectsUncountedFailures()
+                || session.settlement().runAhead().repeatsUncounted();
     }
 
     private boolean mayGrow() {

@@ -1,7 +1,7 @@
 package io.reprise.broker.ra.inbound;
 
 enum DeliveryOutcome {
-    /** The message was acknowledged, or will be as part of a batch. */
+    /** The message was acknowledged, or its acknowledgement is on its way. */
     DONE,
     /** The delivery failed. The message is redelivered, and the attempt is counted. */
     FAILED,
@@ -9,7 +9,7 @@ enum DeliveryOutcome {
     REJECTED,
     /** The bean did not get the message. It is redelivered without counting an attempt. */
     REFUSED,
-    /** Its batch failed. The message is redelivered in a transaction of its own, and no attempt is counted. */
+    /** Its batch failed, or an earlier commit that it had to follow. The message is redelivered in a transaction of its own, and no attempt is counted. */
     BATCH_FAILED,
     /** The transaction is prepared but undecided. The transaction manager's recovery will resolve it. */
     IN_DOUBT

@@ -2,15 +2,11 @@ package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.ra.xa.VpnAccess;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * while the next is collected.
  */
 final class DupsOkSettlement implements Settlement {
-    private static final Logger LOG = SafeLogger.of(DupsOkSettlement.class);
     private static final int MAX_BATCH = 256;
     private static final long MAX_AGE_NANOS = Duration.ofMillis(100).toNanos();
 
@@ -92,7 +87,7 @@ final class DupsOkSettlement implements Settlement {
             outcome = access.vpn().submit(batch);
             submittedBatch = batch;
         } catch (BrokerException e) {
-            failBatch(batch, e);
+            AutoSettlement.failUnacknowledged(receiver, batch.acknowledgements(), e);
         }
     }
 
@@ -105,20 +100,8 @@ final class DupsOkSettlement implements Settlement {
             try {
                 pending.await().orThrow();
             } catch (BrokerException e) {
-                failBatch(batch, e);
+                AutoSettlement.failUnacknowledged(receiver, batch.acknowledgements(), e);
             }
-        }
-    }
-
-    private void failBatch(WorkUnit batch, BrokerException cause) {
-        LOG.log(
-                Level.WARNING,
-                batch.acknowledgements().size() + " messages were not acknowledged and will be redelivered: "
-                        + cause.getMessage());
-        DeliveryFailure failure = BeanFailures.describe(cause);
-        for (Delivery delivery : batch.acknowledgements()) {
-            delivery.recordFailure(failure);
-            receiver.settle(delivery.token(), Outcome.FAIL);
         }
     }
 }

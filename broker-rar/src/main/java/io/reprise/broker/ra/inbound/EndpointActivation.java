@@ -14,6 +14,8 @@ import io.reprise.broker.model.work.Uninterruptibly;
 import io.reprise.broker.ra.artemis.ArtemisSnapshot;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.AdapterExecutor;
+import io.reprise.broker.ra.environment.EngineAccess;
+import io.reprise.broker.ra.inbound.UnconfirmedLimit.ServerMemory;
 import io.reprise.broker.ra.shared.SharedDataSource;
 import io.reprise.broker.ra.xa.VpnAccess;
 import java.lang.System.Logger;
@@ -199,7 +201,8 @@ public final class EndpointActivation implements Activation, ManagedActivation {
                         .map(SharedDataSource::resourceName)
                         .orElse(""),
                 calls.usedResources(),
-                presenters.unknownToBean(settings.pause().namedExceptions()));
+                presenters.unknownToBean(settings.pause().namedExceptions()),
+                presenters.commitTimes().mostlyWaiting());
     }
 
     /** Returns how the bean writes a durable subscription; empty unless it has that name, topic and selector. */
@@ -225,7 +228,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
                     counters,
                     EndpointActivation.this::unbindAfterFailures);
             return new BoundFlow(
-                    new FlowDelivery(flow, settings.delivery().maxSession(), lifecycle::sessionClosed),
+                    new FlowDelivery(flow, settings.delivery().maxSession(), sessionThreads, lifecycle::sessionClosed),
                     pause,
                     presenters.boundTo(flow, calls, pause),
                     broker.coordination().isPresent());
@@ -241,16 +244,22 @@ public final class EndpointActivation implements Activation, ManagedActivation {
                     settings.delivery().maxSession());
             lifecycle.refreshStatus();
             flow.pause().enableProbes(lifecycle::refreshPause);
-            String vpnName = endpoint.destination().vpnName();
-            VpnAccess vpn = environment.engine().vpn(vpnName);
-            FlowCommits commits = new FlowCommits(vpn, endpoint::ordersGroups);
-            Activations all = environment.engine().sharedState().activations();
+            EngineAccess engine = environment.engine();
+            VpnAccess vpn = engine.vpn(endpoint.destination().vpnName());
+            Activations all = engine.sharedState().activations();
+            FlowContext context = new FlowContext(
+                    vpn,
+                    flow.bean(),
+                    new FlowCommits(vpn, endpoint::ordersGroups),
+                    new UnconfirmedLimit(
+                            settings.delivery().unconfirmed().maxMessages(),
+                            engine.broker().shared(ServerMemory.class, ServerMemory::new)),
+                    () -> partners(all));
             flow.delivery()
                     .start(
                             previous == null ? null : previous.delivery(),
                             vpn.vpn(),
-                            receiver -> presenters.create(receiver, vpnName, flow.bean(), commits, () -> partners(all)),
-                            sessionThreads);
+                            (receiver, seat) -> presenters.create(receiver, seat, context));
         }
 
         private List<BoundBean> partners(Activations all) {

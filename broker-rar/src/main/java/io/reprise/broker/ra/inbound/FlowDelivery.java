@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.delivery.FlowEnd;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.model.spi.consumer.DeliverySettler;
@@ -9,50 +10,83 @@ import io.reprise.broker.ra.environment.AdapterExecutor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A bound flow with its sessions. Thread-safe. */
 final class FlowDelivery {
-    private final ConsumerFlow flow;
-    private final Consumer<FlowDelivery> onSessionClosed;
-    private final List<CompletableFuture<Void>> closedSessions;
-    private final List<SessionDelivery> sessions = new ArrayList<>();
-    private final AtomicInteger openSessions;
-    private final CountDownLatch allClosed = new CountDownLatch(1);
+    private static final System.Logger LOG = SafeLogger.of(FlowDelivery.class);
 
-    /** @param onSessionClosed called when each session has closed, after a stop, or because the broker ended the flow */
-    FlowDelivery(ConsumerFlow flow, int count, Consumer<FlowDelivery> onSessionClosed) {
+    private final ConsumerFlow flow;
+    private final AdapterExecutor executor;
+    private final Consumer<FlowDelivery> onSessionClosed;
+    private final SessionTurns turns;
+    private final Map<SessionTurns.Seat, SessionDelivery> sessions = new ConcurrentHashMap<>();
+    private final CountDownLatch allClosed = new CountDownLatch(1);
+    private volatile @Nullable Function<SessionTurns.Seat, SessionDelivery> sessionFactory;
+    private volatile boolean stopped;
+
+    /** @param onSessionClosed called when each session has closed: after a stop, because the broker ended the flow, or as an unused spare */
+    FlowDelivery(ConsumerFlow flow, int maxSession, AdapterExecutor executor, Consumer<FlowDelivery> onSessionClosed) {
         this.flow = flow;
+        this.executor = executor;
         this.onSessionClosed = onSessionClosed;
-        this.closedSessions =
-                Stream.generate(CompletableFuture<Void>::new).limit(count).toList();
-        this.openSessions = new AtomicInteger(count);
+        this.turns = new SessionTurns(maxSession, executor, this::openSpare);
     }
 
-    /** Opens the sessions. Each begins when its predecessor on the previous flow has closed, so that {@code maxSession} holds. */
+    /** Opens the sessions. Each begins when the previous flow has passed on a turn, so that {@code maxSession} holds. */
     void start(
             @Nullable FlowDelivery previous,
             DeliverySettler vpn,
-            Function<CreditReceiver, Presenter> presenterFactory,
-            AdapterExecutor executor) {
-        for (CompletableFuture<Void> closed : closedSessions) {
-
-            sessions.add(new SessionDelivery(vpn, flow, presenterFactory, executor, () -> sessionClosed(closed)));
+            BiFunction<CreditReceiver, SessionTurns.Seat, Presenter> presenterFactory) {
+        sessionFactory = seat -> new SessionDelivery(
+                vpn,
+                flow,
+                receiver -> presenterFactory.apply(receiver, seat),
+                executor,
+                seat,
+                () -> sessionClosed(seat));
+        List<SessionDelivery> first = new ArrayList<>();
+        for (int i = 0; i < turns.turns(); i++) {
+            first.add(open(turns.seat()));
         }
-        for (int i = 0; i < sessions.size(); i++) {
-            if (previous == null || previous.closedSessions.get(i).isDone()) {
-                sessions.get(i).start();
+        for (int i = 0; i < first.size(); i++) {
+            if (previous == null || previous.turns.passedOn(i).isDone()) {
+                first.get(i).start();
             } else {
-                previous.closedSessions.get(i).thenRun(sessions.get(i)::start);
+                previous.turns.passedOn(i).thenRun(first.get(i)::start);
             }
         }
+    }
+
+    private SessionDelivery open(SessionTurns.Seat seat) {
+        SessionDelivery session = Objects.requireNonNull(sessionFactory).apply(seat);
+        sessions.put(seat, session);
+        return session;
+    }
+
+    private void openSpare() {
+        SessionTurns.Seat seat = turns.seat();
+        SessionDelivery spare;
+        try {
+            spare = open(seat);
+        } catch (RuntimeException | Error e) {
+            LOG.log(System.Logger.Level.DEBUG, "Cannot open a spare session", e);
+            seat.retireUnopened();
+            reportClosed();
+            return;
+        }
+        if (stopped) {
+            spare.stop();
+        }
+        spare.start();
     }
 
     /** Whether the flow is bound but receives nothing. */
@@ -71,26 +105,29 @@ final class FlowDelivery {
 
     /** Stops new deliveries and lets running ones finish. Prefetched messages are released, uncounted. */
     void stop() {
+        stopped = true;
         flow.close();
-        sessions.forEach(SessionDelivery::stop);
+        sessions.values().forEach(SessionDelivery::stop);
     }
 
-    /** Waits uninterruptibly for running deliveries, and returns false if some outlast the timeout. */
+    /** Waits uninterruptibly for running deliveries and their commits, and returns false if some outlast the timeout. */
     boolean awaitStopped(Duration timeout) {
         return Uninterruptibly.await(allClosed::await, timeout.toNanos());
     }
 
+    /** Returns the number of open sessions, without the spare ones. */
     int running() {
-        return openSessions.get();
+        return Math.min(turns.sessions(), turns.turns());
     }
 
-    boolean hasClosedSession() {
-        return running() < closedSessions.size();
+    private void sessionClosed(SessionTurns.Seat seat) {
+        sessions.remove(seat);
+        seat.close();
+        reportClosed();
     }
 
-    private void sessionClosed(CompletableFuture<Void> closed) {
-        closed.complete(null);
-        if (openSessions.decrementAndGet() == 0) {
+    private void reportClosed() {
+        if (turns.sessions() == 0) {
             allClosed.countDown();
         }
         onSessionClosed.accept(this);

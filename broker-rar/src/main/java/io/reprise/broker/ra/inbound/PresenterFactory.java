@@ -7,13 +7,11 @@ import io.reprise.broker.ra.environment.XaOverlap;
 import io.reprise.broker.ra.server.ServerDeployment;
 import io.reprise.broker.ra.shared.SharedDataSource;
 import io.reprise.broker.ra.shared.SharingSettings;
-import io.reprise.broker.ra.xa.VpnAccess;
 import jakarta.resource.spi.InvalidPropertyException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the {@link Presenter} for each session of one bean. Thread-safe. */
@@ -25,6 +23,7 @@ final class PresenterFactory {
     private final AdapterEnvironment environment;
     private final @Nullable SharedDataSource sharedDataSource;
     private final @Nullable XaOverlap overlap;
+    private final CommitTimes commitTimes;
 
     /**
      * @param dataSources creates the shared datasource
@@ -41,6 +40,7 @@ final class PresenterFactory {
         this.live = settings.flow().live().isPresent();
         this.settings = settings.delivery();
         this.environment = environment;
+        this.commitTimes = new CommitTimes(environment.clock());
         this.overlap = XaOverlap.ifEnabled(environment.transactions());
         int messages = this.settings.maxMessagesPerTransaction();
         if (messages > 1 && (live || !transacted)) {
@@ -50,8 +50,19 @@ final class PresenterFactory {
                             : "the bean has no container-managed transaction")
                     + "; allowed: 1");
         }
+        requireUnconfirmedApplies(this.settings, transacted, live);
         this.sharedDataSource =
                 sharing(this.settings, transacted, live).map(dataSources).orElse(null);
+    }
+
+    private static void requireUnconfirmedApplies(
+            ActivationSettings.Delivery settings, boolean transacted, boolean live) throws InvalidPropertyException {
+        ActivationSettings.Unconfirmed unconfirmed = settings.unconfirmed();
+        if (unconfirmed.setByBean() && unconfirmed.maxMessages() > 0 && (live || (settings.dupsOk() && !transacted))) {
+            throw new InvalidPropertyException("maxUnconfirmedMessages = '" + unconfirmed.maxMessages() + "': "
+                    + (live ? "a live subscriber acknowledges nothing" : "Dups-ok-acknowledge has batches of its own")
+                    + "; allowed: 0");
+        }
     }
 
     private static Optional<SharingSettings> sharing(
@@ -84,6 +95,10 @@ final class PresenterFactory {
         return bean == null ? "" : ServerDeployment.moduleOf(bean.getClassLoader());
     }
 
+    CommitTimes commitTimes() {
+        return commitTimes;
+    }
+
     Optional<SharedDataSource> sharedDataSource() {
         return Optional.ofNullable(sharedDataSource);
     }
@@ -103,35 +118,53 @@ final class PresenterFactory {
         return new BoundBean(flow, factory, settings.allowList(), calls, outcomes);
     }
 
-    Presenter create(
-            CreditReceiver receiver,
-            String vpnName,
-            BoundBean bean,
-            FlowCommits commits,
-            Supplier<List<BoundBean>> partners) {
-        Settlement settlement =
-                settlement(receiver, bean.flow(), commits, environment.engine().vpn(vpnName));
+    Presenter create(CreditReceiver receiver, SessionTurns.Seat seat, FlowContext flow) {
+        Settlement settlement = settlement(receiver, seat, flow);
         BeanEndpoint endpoint = new BeanEndpoint(
                 factory, environment.transactions(), settings.transactionTimeout(), settlement.resource());
         return new Presenter(
-                receiver, endpoint, settlement, BatchLimit.of(settings, environment.clock()), bean, partners);
+                receiver,
+                endpoint,
+                settlement,
+                BatchLimit.of(settings, environment.clock()),
+                flow.bean(),
+                flow.partners());
     }
 
-    private Settlement settlement(CreditReceiver receiver, ConsumerFlow flow, FlowCommits commits, VpnAccess vpn) {
+    private Settlement settlement(CreditReceiver receiver, SessionTurns.Seat seat, FlowContext flow) {
         if (live) {
             return new LiveSettlement(receiver);
         }
         if (transacted) {
             return new TransactedSettlement(
                     receiver,
-                    vpn,
+                    flow.vpn(),
                     environment.executor(),
                     sharedDataSource,
                     overlap,
-                    new CommitWait(commits, flow, settings.maxSession() == 1));
+                    new CommitWait(flow.commits(), flow.bean().flow(), settings.maxSession() == 1),
+                    runAhead(receiver, seat, flow));
         }
         return settings.dupsOk()
-                ? new DupsOkSettlement(receiver, vpn, System::nanoTime)
-                : new AutoSettlement(receiver, vpn);
+                ? new DupsOkSettlement(receiver, flow.vpn(), System::nanoTime)
+                : new AutoSettlement(receiver, flow.vpn(), runAhead(receiver, seat, flow));
+    }
+
+    private RunAhead runAhead(CreditReceiver receiver, SessionTurns.Seat seat, FlowContext flow) {
+        return new TimedRunAhead(chooseRunAhead(receiver, seat, flow), commitTimes);
+    }
+
+    private RunAhead chooseRunAhead(CreditReceiver receiver, SessionTurns.Seat seat, FlowContext flow) {
+        if (settings.unconfirmed().maxMessages() == 0) {
+            return RunAhead.NONE;
+        }
+        if (settings.maxSession() == 1) {
+            return new OrderedAcknowledgements(receiver, flow.vpn(), flow.unconfirmed(), environment.shortTasks());
+        }
+        if (!transacted) {
+            return new ParallelAcknowledgements(receiver, flow.vpn(), flow.unconfirmed(), environment.shortTasks());
+        }
+        // Each spare session would add its own consumerMaxRate.
+        return settings.maxRatePerSecond() > 0 ? RunAhead.NONE : new TurnHandover(seat, flow.unconfirmed());
     }
 }

@@ -123,6 +123,10 @@ public class RepriseActivationSpec extends RemoteActivationProperties implements
         putProperty("maxMessagesPerTransaction", value);
     }
 
+    public void setMaxUnconfirmedMessages(String value) {
+        putProperty("maxUnconfirmedMessages", value);
+    }
+
     public void setTransactionTimeout(String value) {
         putProperty("transactionTimeout", value);
     }

@@ -17,7 +17,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.function.Function;
 
-/** One session of an activation. It requests one message at a time, and holds a thread only while there are messages. */
+/** One session of an activation. It requests one message at a time while it has a turn, and holds a thread only while there are messages. */
 final class SessionDelivery implements ConsumerHandler {
     private static final Logger LOG = SafeLogger.of(SessionDelivery.class);
 
@@ -32,6 +32,8 @@ final class SessionDelivery implements ConsumerHandler {
     private final CreditReceiver receiver;
     private final Presenter presenter;
     private final AdapterExecutor executor;
+    private final SessionTurns.Seat seat;
+    private final RunAhead runAhead;
     private final Runnable onClosed;
     private final Backoff backoff = new Backoff();
 
@@ -47,12 +49,15 @@ final class SessionDelivery implements ConsumerHandler {
             ConsumerFlow flow,
             Function<CreditReceiver, Presenter> presenterFactory,
             AdapterExecutor executor,
+            SessionTurns.Seat seat,
             Runnable onClosed) {
+        this.seat = seat;
         this.executor = executor;
         this.onClosed = onClosed;
         this.receiver = CreditReceiver.of(
                 vpn, flow, flow.openSession(), this::execute, this, WaitPolicy.lingering(this::linger));
         this.presenter = presenterFactory.apply(receiver);
+        this.runAhead = presenter.settlement().runAhead();
     }
 
     void start() {
@@ -74,8 +79,14 @@ final class SessionDelivery implements ConsumerHandler {
 
     @Override
     public void onDelivery(Delivery delivery) {
-        if (stopping) {
+        if (stopping || !seat.hasTurn()) {
             receiver.settle(delivery.token(), Outcome.RELEASE);
+            return;
+        }
+        seat.setIdle(false);
+        if (!runAhead.admitsNext()) {
+            receiver.settle(delivery.token(), Outcome.RELEASE);
+            request();
             return;
         }
         executor.beforeApplicationCode();
@@ -85,17 +96,26 @@ final class SessionDelivery implements ConsumerHandler {
         } catch (RuntimeException e) {
             onError(e);
         } finally {
-            if (pause.isZero() && (System.nanoTime() - sliceEndNanos <= 0 || executor.waitingTasks() == 0)) {
-                request();
-            } else {
-                presenter.idle();
-                requestAfter(pause);
-            }
+            runAhead.transactionEnded();
+            continueAfter(pause);
+        }
+    }
+
+    private void continueAfter(Duration pause) {
+        if (!seat.takeTurn(() -> requestAfter(pause), this::stop)) {
+            return;
+        }
+        if (pause.isZero() && (System.nanoTime() - sliceEndNanos <= 0 || executor.waitingTasks() == 0)) {
+            request();
+        } else {
+            presenter.idle();
+            requestAfter(pause);
         }
     }
 
     @Override
     public void onIdle() {
+        seat.setIdle(true);
         presenter.idle();
     }
 
@@ -173,6 +193,19 @@ final class SessionDelivery implements ConsumerHandler {
                 return;
             }
         }
+        if (runAhead.hasUnconfirmed()) {
+            executor.execute(this::closeAfterCommits); // the caller may be an administrator, who must not wait
+        } else {
+            close();
+        }
+    }
+
+    private void closeAfterCommits() {
+        executor.beforeApplicationCode();
+        close();
+    }
+
+    private void close() {
         try {
             presenter.close();
             receiver.close();

@@ -17,6 +17,10 @@ interface Settlement {
         return Optional.empty();
     }
 
+    default RunAhead runAhead() {
+        return RunAhead.NONE;
+    }
+
     /** Called before a delivery is passed to the container. */
     default void begin(Delivery delivery) {}
 
@@ -45,5 +49,7 @@ interface Settlement {
     default void idle() {}
 
     /** Called once, when the session closes. */
-    default void close() {}
+    default void close() {
+        runAhead().close();
+    }
 }

@@ -29,9 +29,13 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
     private final @Nullable SharedDataSource sharedDataSource;
     private final ContainerWait containerWait;
     private final CommitWait commitWait;
+    private final RunAhead runAhead;
     private final List<Delivery> deliveries = new ArrayList<>();
     private volatile @Nullable Branch branch;
     private boolean mustRollBack;
+
+    /** Whether the transaction was rolled back only because an earlier one of the session was not stored. */
+    private volatile boolean followsFailure;
 
     // Guarded by this, because the transaction reaper also uses them.
     private @Nullable Thread deliveryThread;
@@ -44,7 +48,9 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
             AdapterExecutor executor,
             @Nullable SharedDataSource sharedDataSource,
             @Nullable OverlapHost overlapHost,
-            CommitWait commitWait) {
+            CommitWait commitWait,
+            RunAhead runAhead) {
+        this.runAhead = runAhead;
         this.commitWait = commitWait;
         this.containerWait = new ContainerWait(executor);
         this.receiver = receiver;
@@ -63,6 +69,11 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
     }
 
     @Override
+    public RunAhead runAhead() {
+        return runAhead;
+    }
+
+    @Override
     public void begin(Delivery next) {
         if (sharedDataSource != null) {
             sharedDataSource.beforeDelivery();
@@ -70,6 +81,7 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
         deliveries.add(next);
         branch = null;
         mustRollBack = false;
+        followsFailure = false;
         synchronized (this) {
             deliveryThread = Thread.currentThread();
             positionAtTimeout = null;
@@ -103,6 +115,9 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
     public synchronized @Nullable Throwable causeOf(DeliveryAttempt attempt) {
         if (positionAtTimeout != null) {
             return RollbackCause.timedOut(positionAtTimeout, attempt.failure());
+        }
+        if (followsFailure) {
+            return null;
         }
         BranchState state = branch == null ? BranchState.ROLLED_BACK : branch.state();
         if (state == BranchState.COMMITTED || (state == BranchState.PREPARED && deferredCompletion == null)) {
@@ -151,8 +166,29 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
         return switch (outcome) {
             case COMMITTED -> DeliveryOutcome.DONE;
             case PREPARED -> DeliveryOutcome.IN_DOUBT;
-            default -> ended.size() > 1 ? failBatch(ended, uncounted) : releaseOrFail(delivery, attempt, uncounted);
+            default -> settleRollback(ended, attempt, uncounted);
         };
+    }
+
+    private DeliveryOutcome settleRollback(List<Delivery> ended, DeliveryAttempt attempt, boolean uncounted) {
+        if (followsFailure) {
+            runAhead.repeat(ended);
+            return DeliveryOutcome.BATCH_FAILED;
+        }
+        runAhead.beforeFailure();
+        return ended.size() > 1 ? failBatch(ended, uncounted) : releaseOrFail(ended.get(0), attempt, uncounted);
+    }
+
+    /** A transaction that has also received messages from a consumer of its own commits as usual. */
+    @Override
+    public boolean takeOverCommit(Branch own) {
+        return own.unit().acknowledgements().size() == deliveries.size() && runAhead.tryCommit(own.unit());
+    }
+
+    @Override
+    public boolean awaitPredecessors() {
+        followsFailure = followsFailure || !runAhead.awaitPredecessors();
+        return !followsFailure;
     }
 
     @Override

@@ -187,6 +187,20 @@ public final class Branch {
         return participants().stream().anyMatch(participant -> participant.defer(this, completion));
     }
 
+    /** See {@link BranchParticipant#takeOverCommit}. */
+    boolean offerCommit() {
+        return participants().stream().anyMatch(participant -> participant.takeOverCommit(this));
+    }
+
+    /** Called before the first write. Returns false, and marks an active branch for rollback, if it must not commit. */
+    boolean awaitPredecessors() {
+        boolean mayCommit = participants().stream().allMatch(BranchParticipant::awaitPredecessors);
+        if (!mayCommit) {
+            markRollbackOnly();
+        }
+        return mayCommit;
+    }
+
     private synchronized List<BranchParticipant> participants() {
         return List.copyOf(participants);
     }

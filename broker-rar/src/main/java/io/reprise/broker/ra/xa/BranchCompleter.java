@@ -50,12 +50,14 @@ record BranchCompleter(VpnAccess access, boolean waitsInOutage) {
             return;
         }
         beginFirstPhase(branch, UNPREPARED);
-        if (branch.unit().isEmpty()) {
+        if (branch.unit().isEmpty() || branch.offerCommit()) {
             branch.settle(BranchState.COMMITTED);
             return;
         }
-        CommitOutcome outcome = branch.onePhaseCommits()
-                .commit(access, branch, timeout, () -> callEngine(vpn -> vpn.commit(branch.unit())));
+        CommitOutcome outcome = branch.awaitPredecessors()
+                ? branch.onePhaseCommits()
+                        .commit(access, branch, timeout, () -> callEngine(vpn -> vpn.commit(branch.unit())))
+                : new Rejected(ErrorCode.NOT_STORED, "not stored, because an earlier commit of the bean was not");
         LOG.log(Level.DEBUG, "branch {0} in one phase: {1}", branch.id(), outcome);
         if (outcome instanceof Stored) {
             branch.settle(BranchState.COMMITTED);
@@ -68,7 +70,7 @@ record BranchCompleter(VpnAccess access, boolean waitsInOutage) {
 
     /** Starts the prepare of an active branch. {@link #prepare} reports the outcome. */
     void startPrepare(Branch branch, Xid xid) {
-        if (branch.beginDecision(Set.of(BranchState.ACTIVE)) == BranchState.ACTIVE) {
+        if (branch.awaitPredecessors() && branch.beginDecision(Set.of(BranchState.ACTIVE)) == BranchState.ACTIVE) {
             branch.leaveStarted(BranchState.PREPARING, submitToEngine(vpn -> vpn.submitPrepare(xid, branch.unit())));
         }
     }
@@ -84,6 +86,7 @@ record BranchCompleter(VpnAccess access, boolean waitsInOutage) {
         if (isInSlot(branch)) {
             return XAResource.XA_RDONLY;
         }
+        branch.awaitPredecessors();
         beginFirstPhase(branch, BEFORE_VOTE);
         if (branch.unit().isEmpty()) {
             branch.settle(BranchState.COMMITTED);

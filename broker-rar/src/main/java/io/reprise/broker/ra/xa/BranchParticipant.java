@@ -19,6 +19,20 @@ public interface BranchParticipant {
     void failDeliveries(Branch branch);
 
     /**
+     * Called before the commit of a branch that is its transaction's only resource with work.
+     *
+     * @return whether the participant stores the work, so that the transaction manager's call returns at once
+     */
+    default boolean takeOverCommit(Branch branch) {
+        return false;
+    }
+
+    /** Waits for earlier work that must be stored before the joined branch is. Returns false if that branch must roll back instead. */
+    default boolean awaitPredecessors() {
+        return true;
+    }
+
+    /**
      * Offers the last step of a failed branch whose deliveries the engine holds, after a prepare or in a slot. That step counts their
      * attempts, so a participant that has yet to learn the cause can run it later [WILDFLY.md 55].
      *

@@ -53,6 +53,7 @@ public final class SharedCommit implements Synchronization {
         writer.requireCommitAllowed();
         if (!writer.isEnlisted()
                 || couldBeMisinformed()
+                || !branch.awaitPredecessors()
                 || branch.beginDecision(Set.of(BranchState.ACTIVE)) != BranchState.ACTIVE) {
             return;
         }

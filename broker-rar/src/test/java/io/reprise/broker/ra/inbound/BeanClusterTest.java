@@ -17,14 +17,13 @@ import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Replay;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
-import io.reprise.broker.ra.environment.AdapterExecutor;
 import io.reprise.broker.ra.environment.EngineAccess;
+import io.reprise.broker.ra.fake.PooledAdapterExecutor;
 import io.reprise.broker.ra.fake.TestContainer;
 import io.reprise.broker.ra.fake.TestTransactions;
 import io.reprise.broker.ra.fake.TwoNodes;
 import io.reprise.broker.ra.jms.RepriseQueue;
 import jakarta.jms.JMSException;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -33,9 +32,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -57,24 +53,6 @@ class BeanClusterTest {
     private final RepriseActivationSpec spec = new RepriseActivationSpec();
 
     private volatile Consumer<Integer> listener = received::add;
-
-    private record PooledAdapterExecutor(ScheduledExecutorService pool) implements AdapterExecutor {
-        @Override
-        public void execute(Runnable task) {
-            pool.execute(task);
-        }
-
-        @Override
-        public ScheduledTask schedule(Duration delay, Runnable task) {
-            Future<?> due = pool.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS);
-            return () -> due.cancel(false);
-        }
-
-        @Override
-        public int waitingTasks() {
-            return 0;
-        }
-    }
 
     private void activate(int sessions, int batchSize) throws Exception {
         activate(1, sessions, batchSize);

@@ -69,7 +69,7 @@ class PauseSettingsTest {
         ActivationParser.SERVER_WIDE.forEach(property -> table.row(
                 "`" + RawActivationProperties.systemPropertyOf(property) + "`",
                 property.allowed(),
-                "`" + property.defaultText() + "`",
+                property.defaultText().contains(" ") ? property.defaultText() : "`" + property.defaultText() + "`",
                 "For beans without `" + property.key() + "`. " + property.text()));
 
         CheckedInDocument.named("reference/system-properties.md").assertSectionEquals("Beans", table);

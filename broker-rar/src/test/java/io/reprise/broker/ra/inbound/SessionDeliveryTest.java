@@ -394,7 +394,7 @@ class SessionDeliveryTest {
         vpn.put("q", "b");
         listener = failingOnce(new IllegalStateException("once"));
 
-        deliver(receiver -> new AutoSettlement(receiver, access()));
+        deliver(receiver -> new AutoSettlement(receiver, access(), RunAhead.NONE));
 
         assertThat(received).containsExactly("a", "a redelivered 2", "b");
         assertThat(vpn.acknowledged()).containsExactly(1L, 2L);
@@ -498,7 +498,8 @@ class SessionDeliveryTest {
                 new ManualAdapterExecutor(broker),
                 null,
                 XaOverlap.ifEnabled(TestTransactions.server()),
-                new CommitWait(new FlowCommits(access(), () -> false), Objects.requireNonNull(flow), true)));
+                new CommitWait(new FlowCommits(access(), () -> false), Objects.requireNonNull(flow), true),
+                RunAhead.NONE));
     }
 
     private SessionDelivery start(Function<CreditReceiver, Settlement> settlement) {
@@ -522,8 +523,13 @@ class SessionDeliveryTest {
                             (delivered, outcome) -> {}),
                     List::of);
         };
-        SessionDelivery sessionDelivery =
-                new SessionDelivery(vpn.spi(), flow, presenterFactory, executor, () -> ended.add("ended"));
+        SessionDelivery sessionDelivery = new SessionDelivery(
+                vpn.spi(),
+                flow,
+                presenterFactory,
+                executor,
+                new SessionTurns(1, executor, () -> {}).seat(),
+                () -> ended.add("ended"));
         delivery = sessionDelivery;
         sessionDelivery.start();
         return sessionDelivery;

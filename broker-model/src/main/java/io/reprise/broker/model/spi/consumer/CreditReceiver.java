@@ -184,6 +184,15 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
         };
     }
 
+    /** Returns a presented message without counting an attempt. It comes again as {@linkplain Delivery#doubted possibly seen}. */
+    public void releaseAsSuspect(long token) {
+        Delivery delivery = session.find(token);
+        if (delivery != null) {
+            session.apply(delivery, DeliveryAction.SUSPECT);
+            session.apply(delivery, DeliveryAction.RELEASE);
+        }
+    }
+
     /**
      * Reads a large body into memory, for a protocol that cannot stream it. Call it first in {@link
      * ConsumerHandler#onDelivery}, and let its exception pass: the delivery is then retried as after any failed read.

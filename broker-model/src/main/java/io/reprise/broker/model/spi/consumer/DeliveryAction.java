@@ -18,7 +18,7 @@ public enum DeliveryAction {
     ENLIST(false),
     /** The protocol of a {@link RemoteSession} resumes the delivery (MQTT QoS 2), so a lost connection only releases it. */
     EXEMPT(false),
-    /** The consumer's cluster node is gone. As after a crash, each further attempt is stored before it is delivered [LOG.md L24]. */
+    /** The consumer's cluster node is gone, or its acknowledgement was lost. As after a crash, each further attempt is stored before it is delivered [LOG.md L24]. */
     SUSPECT(false);
 
     private final boolean settles;

@@ -33,6 +33,9 @@ public enum AdviceCode {
             "Size the datasource for the sum of its beans' maxSession, with 'reprise server datasource NAME --pool-size COUNT'.",
             "jakarta-messaging.md#slow-beans"),
     BEAN_POOL_TOO_SMALL("Enlarge the bean's pool, or lower its maxSession.", "operations.md#sizing"),
+    BEAN_WAITS_FOR_COMMITS(
+            "Set the activation property that the detail names, if the bean can accept what it changes.",
+            "jakarta-messaging.md#making-a-bean-faster"),
     NO_DELIVERY_LIMIT(
             "Set maxRedelivery on the bean or its endpoint, as with 'reprise queue update NAME --set maxRedelivery=40'.",
             "redelivery.md#limits-and-delays"),

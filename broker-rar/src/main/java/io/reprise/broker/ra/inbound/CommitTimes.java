@@ -1,0 +1,54 @@
+package io.reprise.broker.ra.inbound;
+
+import java.time.InstantSource;
+import java.util.Optional;
+
+/** Moving averages of how long a bean's sessions wait for commits, and of how long they do anything else. Thread-safe. */
+final class CommitTimes {
+    /** The averages cover about this many transactions. */
+    private static final int WINDOW = 100;
+
+    private static final long MAX_AGE_MILLIS = 60_000;
+
+    private final InstantSource clock;
+    private double waitMillis;
+    private double otherMillis;
+    private int samples;
+    private long latestMillis;
+    private Kind latestKind = Kind.ACKNOWLEDGES;
+
+    /** What a transaction commits. */
+    enum Kind {
+        ACKNOWLEDGES,
+        SENDS,
+        /** Also the work of another resource, with XA or in a shared transaction. */
+        USES_DATABASE
+    }
+
+    record Waiting(Kind kind, int percent) {}
+
+    CommitTimes(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    long nowMillis() {
+        return clock.millis();
+    }
+
+    /** Records a commit that has just ended, and the end of its session's commit before it. */
+    synchronized void record(Kind kind, long previousEndMillis, long startMillis, long endMillis) {
+        samples = Math.min(samples + 1, WINDOW);
+        waitMillis += (Math.max(0, endMillis - startMillis) - waitMillis) / samples;
+        // Limited, so that the idle time before a backlog is soon forgotten.
+        otherMillis += (Math.min(Math.max(0, startMillis - previousEndMillis), MAX_AGE_MILLIS) - otherMillis) / samples;
+        latestMillis = endMillis;
+        latestKind = kind;
+    }
+
+    /** Returns nothing unless the sessions have lately spent most of their time waiting. */
+    synchronized Optional<Waiting> mostlyWaiting() {
+        return samples == WINDOW && waitMillis > otherMillis && clock.millis() - latestMillis <= MAX_AGE_MILLIS
+                ? Optional.of(new Waiting(latestKind, (int) (100 * waitMillis / (waitMillis + otherMillis))))
+                : Optional.empty();
+    }
+}

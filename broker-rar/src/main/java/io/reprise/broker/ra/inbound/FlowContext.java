@@ -1,0 +1,17 @@
+package io.reprise.broker.ra.inbound;
+
+import io.reprise.broker.ra.xa.VpnAccess;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * What the sessions of one flow share.
+ *
+ * @param partners see {@link Presenter#partners}
+ */
+record FlowContext(
+        VpnAccess vpn,
+        BoundBean bean,
+        FlowCommits commits,
+        UnconfirmedLimit unconfirmed,
+        Supplier<List<BoundBean>> partners) {}

@@ -1,0 +1,92 @@
+package io.reprise.broker.ra.inbound;
+
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.CreditReceiver;
+import io.reprise.broker.ra.xa.VpnAccess;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+
+/**
+ * Lets one of several sessions without a transaction go on as soon as it has submitted an acknowledgement. Such a bean keeps no order,
+ * so a failed acknowledgement affects only its own message. Thread-safe.
+ */
+final class ParallelAcknowledgements implements RunAhead {
+    private final CreditReceiver receiver;
+    private final VpnAccess access;
+    private final UnconfirmedLimit limit;
+    private final Executor executor;
+    private final Queue<UnconfirmedCommit> unconfirmed = new ConcurrentLinkedQueue<>();
+
+    /** @param executor settles failed acknowledgements, which the committer must not do [LOG.md L5] */
+    ParallelAcknowledgements(CreditReceiver receiver, VpnAccess access, UnconfirmedLimit limit, Executor executor) {
+        this.receiver = receiver;
+        this.access = access;
+        this.limit = limit;
+        this.executor = executor;
+    }
+
+    @Override
+    public boolean tryCommit(WorkUnit work) {
+        UnconfirmedLimit.Share share = work.acknowledgements().stream().allMatch(ParallelAcknowledgements::mayPass)
+                ? limit.tryAcquire(work)
+                : null;
+        if (share == null) {
+            return false;
+        }
+        UnconfirmedCommit commit = new UnconfirmedCommit(work, access, limit, share);
+        unconfirmed.add(commit);
+        commit.whenDecided(this::decided);
+        return true;
+    }
+
+    /** The engine would give this session the next message of the group or partition, which must not overtake a failed acknowledgement. */
+    private static boolean mayPass(Delivery delivery) {
+        return RunAhead.mayPass(delivery) && !delivery.message().properties().containsKey(CommitWait.GROUP_ID);
+    }
+
+    @Override
+    public void beforeFailure() {
+        limit.suspend();
+        flush();
+    }
+
+    /** Ends at the first commit that is not stored, so that an outage holds the session up for only one time-out. */
+    private void flush() {
+        for (UnconfirmedCommit commit : unconfirmed) {
+            if (!commit.await()) {
+                break;
+            }
+        }
+        unconfirmed.forEach(this::failIfNotStored);
+    }
+
+    @Override
+    public boolean hasUnconfirmed() {
+        return !unconfirmed.isEmpty();
+    }
+
+    /** Closing the session fails what is still undecided, which takes effect only if it is rejected. */
+    @Override
+    public void close() {
+        flush();
+        unconfirmed.forEach(UnconfirmedCommit::release);
+    }
+
+    private void decided(UnconfirmedCommit commit) {
+        if (commit.isStored()) {
+            unconfirmed.remove(commit);
+        } else {
+            executor.execute(() -> failIfNotStored(commit));
+        }
+    }
+
+    private void failIfNotStored(UnconfirmedCommit commit) {
+        BrokerException failure = commit.failure();
+        if (failure != null && unconfirmed.remove(commit)) {
+            AutoSettlement.failUnacknowledged(receiver, commit.deliveries(), failure);
+        }
+    }
+}

@@ -1,0 +1,245 @@
+package io.reprise.broker.ra.inbound;
+
+import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.fixture.ScriptedBean;
+import io.reprise.broker.model.delivery.Browse;
+import io.reprise.broker.model.delivery.StoredMessage;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageBuilder;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.testing.Seeds;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Broker;
+import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * A bean that runs ahead drains a queue in a cluster of three, through random faults. The seed fixes its settings and the faults, but not the
+ * timing. See docs/design/FAULT-TESTS.md.
+ */
+@Tag("slow")
+@Tag("no-linked-rerun")
+class BeanSimulationTest {
+    private static final int MESSAGES = 300;
+    private static final int GROUPS = 3;
+    private static final int CALLS_PER_STEP = 25;
+    private static final String VPN = Broker.DEFAULT_VPN;
+
+    private final InMemoryCluster cluster = InMemoryCluster.start(3);
+
+    /** The bean's node, which no fault stops. */
+    private final InMemoryCluster.Node node = cluster.node(1);
+
+    private final ThreadedAdapter adapter = new ThreadedAdapter(node.broker(), 150, InstantSource.system());
+    private final List<Integer> calls = new CopyOnWriteArrayList<>();
+    private final List<String> steps = new ArrayList<>();
+    private final AtomicInteger running = new AtomicInteger();
+    private final AtomicInteger mostRunning = new AtomicInteger();
+
+    /** Spreads the calls over the steps. */
+    private final Semaphore allowedCalls = new Semaphore(0);
+
+    private boolean mayRepeat;
+
+    private record Bean(boolean transacted, int sessions, int bound, boolean grouped) {
+        boolean sendsFor(int number) {
+            return transacted && number % 7 == 0;
+        }
+    }
+
+    /** Eight consecutive seeds cover each kind of bean. */
+    static LongStream seeds() {
+        return LongStream.range(0, Integer.getInteger("campaign.beans.seeds", 8))
+                .map(index -> Seeds.seed() + index);
+    }
+
+    @AfterEach
+    void close() {
+        allowedCalls.release(1_000_000);
+        adapter.close();
+        cluster.close();
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void noMessageIsLostOrOvertakenAndNoTransactionTakesEffectTwice(long seed) throws Exception {
+        Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+        Bean bean = new Bean((seed & 1) == 0, (seed & 2) == 0 ? 1 : 3, 1 + random.nextInt(40), (seed & 4) == 0);
+        boolean onlyCleanSteps = random.nextInt(3) == 0;
+        fillQueue(bean);
+        EndpointActivation activation = deploy(bean);
+
+        for (int step = 0; step < MESSAGES / CALLS_PER_STEP - 1; step++) {
+            int target = calls.size() + CALLS_PER_STEP / 2;
+            allowedCalls.release(CALLS_PER_STEP);
+            soon().until(() -> calls.size() >= Math.min(target, MESSAGES));
+            act(random.nextInt(onlyCleanSteps ? 3 : 6), activation, random);
+        }
+        allowedCalls.release(1_000_000);
+        awaitEmptyQueue();
+
+        audit(bean, bean + " after " + steps);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 1, 1", "false, 3, 2", "true, 1, 2", "true, 3, 1"})
+    void aHandoverWaitsForWhatIsUnconfirmedAndRepeatsNothing(boolean transacted, int sessions, int newOwner)
+            throws Exception {
+        Bean bean = new Bean(transacted, sessions, 256, false);
+        fillQueue(bean);
+        deploy(bean);
+        soon().until(allowedCalls::hasQueuedThreads);
+        // Each entry admits a few more calls, so that some are unconfirmed whenever the handover begins.
+        cluster.catalog().store(VPN).onAppend(entry -> allowedCalls.release(10));
+        allowedCalls.release(10);
+
+        cluster.handOver(VPN, cluster.node(newOwner));
+        allowedCalls.release(1_000_000);
+        awaitEmptyQueue();
+
+        audit(bean, bean + " after a handover");
+    }
+
+    private void awaitEmptyQueue() {
+        soon().ignoreExceptions()
+                .until(() -> node.administration()
+                                .endpointStatistics(EndpointKind.QUEUE, "q")
+                                .spooledMsgCount()
+                        == 0);
+    }
+
+    private void act(int choice, EndpointActivation activation, Random random) {
+        switch (choice) {
+            case 0 -> {
+                steps.add("pause");
+                activation.pause();
+                activation.resume();
+            }
+            case 1 -> {
+                steps.add("reconnect");
+                activation.reconnect();
+            }
+            case 2 -> {
+                steps.add("slow commit");
+                cluster.catalog().store(VPN).beginOutage();
+                soon().until(() -> allowedCalls.hasQueuedThreads() || adapter.threadsInCommit() > 0 || isIdle());
+                cluster.catalog().store(VPN).endOutage();
+            }
+            case 3, 4 -> {
+                steps.add("refused commit");
+                mayRepeat = true;
+                cluster.catalog().store(VPN).refuseNextAppend("a test");
+            }
+            default -> replaceOwner(random);
+        }
+    }
+
+    private boolean isIdle() {
+        return running.get() == 0;
+    }
+
+    /** A new owner fences the old one in the middle of its commits. */
+    private void replaceOwner(Random random) {
+        mayRepeat = true;
+        InMemoryCluster.Node owner = cluster.owner(VPN);
+        if (owner != node && random.nextBoolean()) {
+            steps.add("failover");
+            owner.kill();
+            owner.restart();
+        } else {
+            steps.add("takeover");
+            cluster.catalog().store(VPN).takeOver();
+        }
+    }
+
+    private void audit(Bean bean, String run) {
+        List<Integer> all = IntStream.range(0, MESSAGES).boxed().toList();
+        assertThat(calls).as(run).containsAll(all);
+        assertThat(mostRunning).as(run).hasValueLessThanOrEqualTo(bean.sessions());
+        assertThat(sent())
+                .as(run)
+                .containsExactlyInAnyOrderElementsOf(
+                        all.stream().filter(bean::sendsFor).toList());
+        if (!mayRepeat) {
+            assertThat(calls).as(run).hasSize(MESSAGES);
+        }
+        if (bean.sessions() == 1 || bean.grouped()) {
+            assertLastCallsAreInOrder(bean.sessions() == 1 ? 1 : GROUPS, run);
+        }
+    }
+
+    /** A repeat may go back, but then all its successors must come again too. */
+    private void assertLastCallsAreInOrder(int lanes, String run) {
+        Map<Integer, Integer> lastCall = new HashMap<>();
+        for (int index = 0; index < calls.size(); index++) {
+            lastCall.put(calls.get(index), index);
+        }
+        for (int number = lanes; number < MESSAGES; number++) {
+            assertThat(lastCall.get(number))
+                    .as("the last call for %d of %s, in %s", number, calls, run)
+                    .isGreaterThan(lastCall.get(number - lanes));
+        }
+    }
+
+    private void fillQueue(Bean bean) {
+        String type = bean.grouped() ? "grouped" : "exclusive";
+        node.administration()
+                .createEndpoint(
+                        EndpointKind.QUEUE, "q", ScriptedBean.queue(type).with(Map.of("maxRedelivery", 0)), List.of());
+        node.administration().createEndpoint(EndpointKind.QUEUE, "out", ScriptedBean.queue("plain"), List.of());
+        WorkUnit unit = new WorkUnit();
+        for (int number = 0; number < MESSAGES; number++) {
+            MessageBuilder message = Message.to(TopicName.queueTopic("q")).text(String.valueOf(number));
+            unit.publish((bean.grouped() ? message.property("JMSXGroupID", "g" + number % GROUPS) : message).build());
+        }
+        node.vpn().commit(unit).orThrow();
+    }
+
+    private EndpointActivation deploy(Bean bean) throws Exception {
+        Map<String, String> properties = Map.of(
+                "destinationLookup", "q",
+                "maxSession", String.valueOf(bean.sessions()),
+                "maxUnconfirmedMessages", String.valueOf(bean.bound()));
+        return adapter.deploy(bean.transacted(), properties, message -> {
+            mostRunning.accumulateAndGet(running.incrementAndGet(), Math::max);
+            try {
+                allowedCalls.acquire();
+                int number = Integer.parseInt(message.getBody(String.class));
+                calls.add(number);
+                if (bean.sendsFor(number)) {
+                    adapter.send("out", String.valueOf(number));
+                }
+            } finally {
+                running.decrementAndGet();
+            }
+        });
+    }
+
+    private List<Integer> sent() {
+        List<Integer> numbers = new ArrayList<>();
+        Browse browse = node.vpn().browse(EndpointKind.QUEUE, "out", "");
+        for (StoredMessage next = browse.next(); next != null; next = browse.next()) {
+            numbers.add(Integer.valueOf(new String(next.message().body(), StandardCharsets.UTF_8)));
+        }
+        return numbers;
+    }
+}
