@@ -5,7 +5,6 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.error.ErrorKind;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.replay.ReplayRange;
-import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.ClockLead;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.ra.jms.options.ReplayOptions;
@@ -32,27 +31,6 @@ record ActivationReplay(String activationName, InstantSource clock) {
             logResult(options, options.startReplay(flow, lead.addTo(clock)));
         } catch (BrokerException e) {
             throw isRefusal(e.code()) && flow.end().isEmpty() ? new ReplayRefusedException(e) : e;
-        }
-    }
-
-    /** Throws like {@link #request}, for an endpoint that is yet to be created. */
-    void requirePossible(
-            ReplayOptions options, BrokerSpi broker, ResolvedDestination destination, boolean isExclusive) {
-        try {
-            if (!isExclusive) {
-                throw BrokerException.refused(
-                        ErrorCode.REPLAY_NOT_EXCLUSIVE,
-                        options.toString(),
-                        "accessType=non-exclusive or shareSubscriptions=true",
-                        "accessType=exclusive");
-            }
-            options.requireAvailable(
-                    broker,
-                    destination.vpnName(),
-                    destination.endpointName(),
-                    ClockLead.of(broker).addTo(clock));
-        } catch (BrokerException e) {
-            throw isRefusal(e.code()) ? new ReplayRefusedException(e) : e;
         }
     }
 

@@ -88,11 +88,6 @@ final class EndpointBinding {
         ConsumerFlow flow = switch (destination.source()) {
             case ENDPOINT -> {
                 EndpointSetup setup = new EndpointSetup(broker, caller, queues, destination, settings);
-                settings.flow()
-                        .replay()
-                        .filter(options -> lastBound == null && setup.wouldCreate())
-                        .ifPresent(options ->
-                                replay.requirePossible(options, broker, destination, setup.allowsExclusive()));
                 ConsumerFlow bound = setup.bind(
                         clientName,
                         lastBound != null && destination.isSameAs(lastBound),

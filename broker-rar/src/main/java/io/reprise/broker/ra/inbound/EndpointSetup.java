@@ -3,7 +3,6 @@ package io.reprise.broker.ra.inbound;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.DurableSubscription;
 import io.reprise.broker.model.delivery.DurableSubscription.Sharing;
-import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
@@ -84,25 +83,6 @@ final class EndpointSetup {
                     .note(flow, name, destination.topic(), wanted.selector(), wanted.text());
         }
         return flow;
-    }
-
-    /** Whether a first {@link #bind} would create the endpoint, or replace it by one for another topic. */
-    boolean wouldCreate() {
-        Optional<EndpointView> existing = find(destination.endpointName());
-        if (destination.kind() == EndpointKind.QUEUE) {
-            return existing.isEmpty() && destination.createdIfMissing();
-        }
-        return existing.filter(view -> view.subscriptions().isEmpty()
-                        || view.subscriptions().equals(destination.subscriptions())
-                        || destination.guessed()
-                        || hasShortenedTopic(view))
-                .isEmpty();
-    }
-
-    boolean allowsExclusive() {
-        boolean shared = destination.kind() != EndpointKind.QUEUE
-                && settings.subscription().shared();
-        return !shared && !settings.endpoint().accessType().equals(Optional.of(AccessType.NON_EXCLUSIVE));
     }
 
     /** Returns the name that {@link #bind} resolved, which may differ from the destination's. */

@@ -34,7 +34,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -191,32 +190,6 @@ class ActivationReplayTest {
 
         assertThat(activation().state()).isEqualTo(ActivationState.RUNNING);
         assertReceivesOneMessage();
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "Queue, 2001-01-01T00:00:00Z, exclusive, was created",
-        "Topic, 2001-01-01T00:00:00Z, exclusive, was created",
-        "Queue, beginning, non-exclusive, accessType"
-    })
-    void aRefusedReplayLeavesNoEndpoint(String type, String from, String accessType, String reason) throws Exception {
-        spec.setDestinationType("jakarta.jms." + type);
-        spec.setUseJNDI("false");
-        spec.setReplayFrom(from);
-        spec.setAccessType(accessType);
-        if (type.equals("Queue")) {
-            spec.setAutoCreate("true");
-        } else {
-            spec.setSubscriptionDurability("Durable");
-            spec.setSubscriptionName("late");
-        }
-
-        activate();
-
-        assertThat(activation().state()).isEqualTo(ActivationState.GIVEN_UP);
-        assertThat(activation().reason()).contains(reason);
-        assertThat(vpn.queue("q")).isNull();
-        assertThat(vpn.topicEndpoint("late")).isNull();
     }
 
     @Test
