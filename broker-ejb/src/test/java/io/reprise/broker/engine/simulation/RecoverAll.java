@@ -96,7 +96,7 @@ record RecoverAll(long seed) implements Step {
         restartApplication(world, recoveries, request.endpoints());
     }
 
-    /** The recovery of an application's point stops it on each node, asks each for a start, and waits for the last of them. */
+    /** The recovery of an application's point stops it on each node, asks each for a start, and waits for the last of them. It leaves a queue out. */
     private static void restartApplication(World world, Recoveries recoveries, EndpointNames endpoints) {
         List<TestApplications> servers = Stream.of(0, 1)
                 .map(world.deployment::spi)
@@ -106,7 +106,8 @@ record RecoverAll(long seed) implements Step {
         servers.forEach(server -> server.deploy(APPLICATION));
         ConsumedSteps.points(world)
                 .create(RestorePointRequest.named(APPLICATION).of(endpoints).ofApplications(List.of(APPLICATION)));
-        RecoveryRequest request = new RecoveryRequest(APPLICATION, endpoints, RecoveryOptions.DEFAULT);
+        List<String> leftOut = endpoints.queues().stream().skip(1).limit(1).toList();
+        RecoveryRequest request = new RecoveryRequest(APPLICATION, endpoints.without(leftOut), RecoveryOptions.DEFAULT);
         checkDeniedToATeam(world, request);
         long id = recoveries.begin(request).id();
         Violation.check(
@@ -114,7 +115,9 @@ record RecoverAll(long seed) implements Step {
                 "application not stopped",
                 "%s",
                 recoveries.get(id));
-        recoveries.redo(id, RecoveryOptions.DEFAULT);
+        RecoveryStatus redoing = recoveries.redo(id, RecoveryOptions.DEFAULT);
+        Violation.check(
+                Collections.disjoint(redoing.request().endpoints().queues(), leftOut), "queue left out", "%s", redoing);
         for (TestApplications server : servers) {
             world.awaitEngine();
             RecoveryStatus waiting = recoveries.get(id);
