@@ -173,6 +173,17 @@ record ApplicationChecks(
                         "Convert it to jakarta.jms, or keep it on its server and " + VersionCheck.USE_REMOTELY));
     }
 
+    /** A note, because the class may only log the flag. */
+    void redeliveredFlagReadBy(String file) {
+        report.note(
+                file,
+                new Finding(
+                        "use of JMSRedelivered",
+                        "",
+                        "A delivery that a crash interrupted comes again with this flag, where Artemis presents it as new.",
+                        "If the class skips such messages, let it check whether their work was done instead."));
+    }
+
     void artemisClassUsedBy(String file) {
         report.problem(
                 file,

@@ -148,9 +148,17 @@ record ApplicationReader(ApplicationChecks checks, Expressions expressions) {
                 && !OPTIONAL_JAVAX.matcher(entry.location()).matches()) {
             checks.javaxUsedBy(entry.location());
         }
+        if (readsRedeliveredFlag(constants) && !LIBRARY.matcher(entry.location()).matches()) {
+            checks.redeliveredFlagReadBy(entry.location());
+        }
         if (constants.contains("/jms/JMS") || constants.contains("/ejb/MessageDriven;")) {
             index(entry).getKnownClasses().forEach(type -> readAnnotations(entry.location(), type));
         }
+    }
+
+    /** The API, and a class that implements a message, have the setter too. */
+    private static boolean readsRedeliveredFlag(String constants) {
+        return constants.contains("getJMSRedelivered") && !constants.contains("setJMSRedelivered");
     }
 
     private static Index index(ApplicationFiles.Entry entry) {

@@ -164,6 +164,21 @@ class MigrationCheckTest {
     }
 
     @Test
+    void classThatReadsTheRedeliveredFlagIsANote() throws IOException {
+        Path classes = Files.createDirectories(folder.resolve("shop.war/WEB-INF/classes"));
+        Files.writeString(classes.resolve("OrderBean.class"), "getJMSRedelivered");
+        Files.writeString(classes.resolve("MessageWrapper.class"), "getJMSRedelivered setJMSRedelivered");
+
+        Report report = check(SAFE, Map.of(), folder);
+
+        assertThat(report.problems()).isEmpty();
+        assertThat(report.notes())
+                .filteredOn(note -> note.finding().subject().equals("use of JMSRedelivered"))
+                .map(note -> Path.of(note.file()).getFileName().toString())
+                .containsExactly("OrderBean.class");
+    }
+
+    @Test
     void javaxTypeInADescriptorIsAProblem() throws IOException {
         Path descriptor = Files.writeString(
                 folder.resolve("web.xml"),
