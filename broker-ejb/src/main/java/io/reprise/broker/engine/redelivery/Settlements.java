@@ -83,10 +83,11 @@ public record Settlements(VpnCore core) implements SettlementSink {
 
     /** Counts an attempt for each delivery that the log shows as in progress at the VPN's last stop [LOG.md L24]. */
     public static PendingOutcome countUnsettled(VpnCore core) {
-        return core.write(draft -> draft.state().endpoints().forEach(endpoint -> countUnsettled(endpoint, draft)));
+        return core.write(draft -> draft.state().endpoints().forEach(endpoint -> countUnsettled(endpoint, core, draft)));
     }
 
-    private static void countUnsettled(EndpointState endpoint, Draft draft) {
+    private static void countUnsettled(EndpointState endpoint, VpnCore core, Draft draft) {
+        EndpointDispatch dispatch = core.dispatch().endpoint(endpoint.id());
         endpoint.forEachPresented((generation, msgId, attempt) -> {
             AckRef ref = new AckRef(endpoint.id(), generation, msgId, 0);
             if (draft.isAcknowledgeable(ref)) {
@@ -94,6 +95,9 @@ public record Settlements(VpnCore core) implements SettlementSink {
                         .add(new HistoryNote.Attempt(
                                 ref, attempt, HistoryNote.Outcome.INTERRUPTED, HistoryNote.Client.UNKNOWN));
                 draft.addEffect(new AttemptsCounted(endpoint.id(), generation, msgId, attempt));
+                if (dispatch != null) {
+                    dispatch.failures().recordInterruption(msgId);
+                }
             }
         });
     }

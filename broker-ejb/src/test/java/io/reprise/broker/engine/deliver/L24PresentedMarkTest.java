@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.model.delivery.DeliveryFailure;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import static io.reprise.broker.engine.vpn.TestVpn.NOW;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
@@ -88,6 +90,26 @@ class L24PresentedMarkTest {
         Delivery second = next(after);
         assertThat(second.deliveryCount()).isEqualTo(1);
         assertThat(second.redelivered()).isFalse();
+    }
+
+    @Test
+    void deadLetterWhoseOnlyAttemptWasInterruptedNamesTheCrash() {
+        broker.change("q", EndpointAttributes.DEAD_MSG_QUEUE, "#DEAD_MSG_QUEUE");
+        broker.change("q", EndpointAttributes.MAX_REDELIVERY, 1L);
+        broker.publish("q", "interrupted");
+        broker.publish("q", "next");
+        awaitMark(next(broker.consume("q")));
+
+        crash();
+
+        assertThat(text(next(broker.consume("q")))).isEqualTo("next");
+        broker.awaitCommitter();
+        assertThat(broker.administration
+                        .messages(EndpointKind.QUEUE, "#DEAD_MSG_QUEUE")
+                        .after(0, 9))
+                .singleElement()
+                .satisfies(dead -> assertThat(dead.lastFailure().map(DeliveryFailure::summary))
+                        .hasValue("A crash or failover of the broker interrupted the delivery"));
     }
 
     @Test

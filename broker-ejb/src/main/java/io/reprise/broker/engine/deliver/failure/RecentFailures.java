@@ -20,12 +20,15 @@ public final class RecentFailures {
     /** About a million characters. */
     private static final int MAX_STORED_BYTES = 3 << 20;
 
+    private static final DeliveryFailure INTERRUPTED =
+            new DeliveryFailure("", "A crash or failover of the broker interrupted the delivery");
+
     private final Map<Long, DeliveryFailure> byMsgId = new LinkedHashMap<>();
 
     /** Those of them that have not failed since a replay last replaced the backlog. The others' failures may have been uncounted. */
     private final Set<Long> beforeReplay = new HashSet<>();
 
-    /** Those of them whose failure is only a {@link DeliveryEnding}. */
+    /** Those of them whose failure is only a {@link DeliveryEnding} or an interruption. */
     private final Set<Long> endings = new HashSet<>();
 
     /** A session that closes ends all its deliveries alike, so they share this object. */
@@ -52,6 +55,12 @@ public final class RecentFailures {
             record(slot.msgId(), lastEnding);
             endings.add(slot.msgId());
         }
+    }
+
+    /** Records that the VPN's last owner stopped while a consumer had the message. */
+    public synchronized void recordInterruption(long msgId) {
+        record(msgId, INTERRUPTED);
+        endings.add(msgId);
     }
 
     /** Returns the status with which a webhook last refused the message; 0 if there is none. */
@@ -89,7 +98,8 @@ public final class RecentFailures {
     public synchronized @Nullable DeliveryFailure of(MessageSlot slot, int attempts) {
         DeliveryFailure recent =
                 attempts == 0 && beforeReplay.contains(slot.msgId()) ? null : byMsgId.get(slot.msgId());
-        return recent != null || slot.alias() == null ? recent : slot.alias().failure();
+        DeliveryFailure stored = slot.alias() == null ? null : slot.alias().failure();
+        return recent == null || (stored != null && recent.equals(INTERRUPTED)) ? stored : recent;
     }
 
     /** An upper bound on what the message's exception adds to a commit. */
