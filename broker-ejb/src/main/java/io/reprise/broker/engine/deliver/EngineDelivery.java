@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.deliver.failure.RejectedDeadLetters;
 import io.reprise.broker.engine.deliver.failure.FailureVerdict;
 import io.reprise.broker.engine.deliver.failure.RecentFailures;
 import io.reprise.broker.engine.deliver.state.BatchRole;
@@ -250,6 +251,11 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
     /** Whether a bean has rejected the message. Only beans announce that; the rejection of another consumer lapses if the move fails [ADR 22]. */
     boolean isRejectedByBean() {
         return reportedEnding.equals(Optional.of(DeliveryEnding.REJECTED)) && !replayScope.isSerial();
+    }
+
+    /** Whether a bean has rejected a message that must not be deleted; see {@link RejectedDeadLetters}. */
+    public boolean isKeptAfterRejection() {
+        return isRejectedByBean() && RejectedDeadLetters.keeps(session.dispatch().config(), slot);
     }
 
     private DeliveryEnding ending() {

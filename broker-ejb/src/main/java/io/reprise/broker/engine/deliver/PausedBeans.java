@@ -102,7 +102,9 @@ final class PausedBeans {
         synchronized (monitor) {
             if (monitor.messages().claims().deliveryOf(delivery.msgId()) == delivery) {
                 monitor.messages().rejectAtNextClaim(delivery.msgId());
-                delivery.verdict(FailureVerdict.COUNTED_WITHOUT_DELAY);
+                // A restart forgets the rejection, and a delivery limit would then delete a message that was kept.
+                delivery.verdict(
+                        delivery.isKeptAfterRejection() ? FailureVerdict.UNCOUNTED : FailureVerdict.COUNTED_WITHOUT_DELAY);
             }
         }
     }

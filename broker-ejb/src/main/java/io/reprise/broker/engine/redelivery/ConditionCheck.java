@@ -185,8 +185,16 @@ public final class ConditionCheck {
                         + failing.reason()
                         + lastAnswer()
                         + lastFailure(failing.msgId(), failing.reason())
-                        + remedy(failing),
+                        + describeBrake().orElseGet(() -> remedy(failing)),
                 failing.msgId());
+    }
+
+    /** The adapter applies this brake. Only it knows whether a bean has {@code outageExceptions}, so the text states that condition. */
+    private Optional<String> describeBrake() {
+        return Optional.of(" While its deliveries fail, a bean without outageExceptions slows each session down to one attempt a second."
+                        + " To let the waiting messages through, name the exceptions of an outage in outageExceptions,"
+                        + " or those of bad messages in rejectExceptions.")
+                .filter(text -> trouble.hasBean() && failsEverything() && waiting > 0 && !endpoint.redo().isSerial());
     }
 
     /** A message without a counted attempt fails with an outage exception, which {@code rejectExceptions} cannot overrule. */
@@ -310,7 +318,7 @@ public final class ConditionCheck {
                                 + " held: "
                                 + core.room()
                                         .explainHeldExpired(endpoint.config())
-                                        .orElse("corrupt, or refused by the dead message queue")
+                                        .orElseGet(this::whyHeld)
                                 + ".")
                 .or(() -> when(
                         isDeadMessageQueue() && waiting + behindReplay > 0 && metrics.flows() == 0,
@@ -321,6 +329,12 @@ public final class ConditionCheck {
 
     private String describeBehindReplay() {
         return behindReplay == 0 ? "" : " " + count(behindReplay, "more waits", "more wait") + " behind a replay.";
+    }
+
+    private String whyHeld() {
+        return isDeadMessageQueue() && settings.deadMsgQueue().isEmpty()
+                ? "corrupt, or rejected by a bean"
+                : "corrupt, or refused by the dead message queue";
     }
 
     private boolean isDeadMessageQueue() {

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.redelivery;
 
+import io.reprise.broker.engine.deliver.failure.RejectedDeadLetters;
 import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.VpnCore;
@@ -26,6 +27,8 @@ final class DeadLetterOperation extends Operation {
     private final int failureBytes;
     /** The messages that could be neither moved nor deleted. Used only by the committer thread. */
     private final List<MessageSlot> unmoved = new ArrayList<>();
+
+    private final List<MessageSlot> kept = new ArrayList<>();
 
     DeadLetterOperation(EndpointDispatch source, List<MessageSlot> messages, DeathReason reason, VpnCore core) {
         super(core.timeoutMillis());
@@ -77,6 +80,7 @@ final class DeadLetterOperation extends Operation {
                     .restore(messages.stream().map(MessageSlot::msgId).toList());
         } else if (outcome instanceof CommitOutcome.Stored) {
             holdOrRestoreUnmoved();
+            deadLetters.keepRejected(source, kept);
         }
     }
 
@@ -89,7 +93,9 @@ final class DeadLetterOperation extends Operation {
                 continue;
             }
             int deliveries = source.attempts(slot.msgId());
-            if (!isSuspended() && deadLetters.deadLetter(ref, slot, reason, deliveries, source.failures(), draft)) {
+            if (reason == DeathReason.REJECTED && RejectedDeadLetters.keeps(source.config(), slot)) {
+                kept.add(slot);
+            } else if (!isSuspended() && deadLetters.deadLetter(ref, slot, reason, deliveries, source.failures(), draft)) {
                 removed++;
             } else {
                 unmoved.add(slot);

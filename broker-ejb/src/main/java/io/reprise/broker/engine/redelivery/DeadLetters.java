@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.redelivery;
 
+import io.reprise.broker.engine.deliver.failure.RejectedDeadLetters;
 import io.reprise.broker.engine.commit.AdmissionCheck;
 import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.LastValues;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * to the other under a new id that refers to the original [LOG.md L13]. Used only by the committer thread, except where noted.
  */
 final class DeadLetters {
+    private static final DeadLetterCapacity NO_CAPACITY = new DeadLetterCapacity(-1, 0, 0, false);
 
     private final EndpointDirectory directory;
     private final OverflowControl overflow;
@@ -184,6 +186,17 @@ final class DeadLetters {
     /** Withholds from delivery the reserved messages for which {@link #deadLetter} returned false. */
     void hold(EndpointDispatch source, List<MessageSlot> messages, DeathReason reason) {
         dispatch.hold(source, messages, reason, held -> estimateCapacity(source.config(), held));
+    }
+
+    /** Withholds the reserved messages that {@link RejectedDeadLetters} keeps, until their queue gets a dead message queue. */
+    void keepRejected(EndpointDispatch source, List<MessageSlot> messages) {
+        dispatch.hold(
+                source,
+                messages,
+                DeathReason.REJECTED,
+                held -> isExpiry(held) || targetName(source.config(), held).isPresent()
+                        ? estimateCapacity(source.config(), held)
+                        : NO_CAPACITY);
     }
 
     /** Estimates what {@link #deadLetter} would accept. Safe to call from any thread. */

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.redelivery;
 
+import io.reprise.broker.engine.deliver.failure.RejectedDeadLetters;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.read.TimedSearch;
@@ -155,6 +156,9 @@ record MessageListing(
                 endpoint.expirationMillis(dispatch.placement(slot).expirationMillis());
         boolean expired =
                 expirationMillis != 0 && expirationMillis <= core.clock().millis();
+        if (!expired && RejectedDeadLetters.keeps(endpoint, slot)) {
+            return "a bean has rejected it, and it stays until it is retried or deleted";
+        }
         return "dead, and "
                 + core.room()
                         .explainHeldExpired(endpoint)

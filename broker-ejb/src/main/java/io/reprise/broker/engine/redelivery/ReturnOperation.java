@@ -97,6 +97,7 @@ final class ReturnOperation extends Operation {
         DeathReason reason = delivery.deathReason();
         return (delivery.isRejected() || delivery.policy().isExhausted(attempts()))
                 && !delivery.hasPendingAction()
+                && !delivery.isKeptAfterRejection()
                 && !delivery.replayScope().isSerial()
                 && deadLetters.deadLetter(
                         delivery.ref(), delivery.slot(), reason, deliveries, delivery.failures(), draft);

@@ -141,6 +141,13 @@ final class Conservation {
         for (ExpectedCopy copy : missing) {
             if (!copy.awaitsReplay()) {
                 Violation.check(copy.mayBeDeadLettered(), "lost message", "%s is gone", copy);
+                Violation.check(
+                        !copy.isKeptAfterRejection()
+                                || copy.rejectedByBeanStep != copy.endpoint.ledger.step()
+                                || copy.isExpired(),
+                        "rejected dead letter deleted",
+                        "%s is gone",
+                        copy);
                 deadLetter(copy);
             }
         }

@@ -254,6 +254,13 @@ final class ExpectedCopy {
                         || isListedAs(MessageState.HELD));
     }
 
+    /** Whether a bean has rejected it as a dead letter that has nowhere to go. It then stays. */
+    boolean isKeptAfterRejection() {
+        return rejectedByBeanStep >= 0
+                && !origins.isEmpty()
+                && endpoint.settings.deadMsgQueue().isEmpty();
+    }
+
     /** Whether the message's own state allows it to be delivered. */
     boolean isAvailable() {
         return !isTaken() && !mayBeDeadLettered() && now() >= dueMillis;

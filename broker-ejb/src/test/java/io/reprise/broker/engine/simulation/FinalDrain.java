@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.simulation;
 
+import io.reprise.broker.model.management.MessageState;
+import java.util.Optional;
 import java.util.List;
 import java.util.Map;
 
@@ -40,8 +42,15 @@ final class FinalDrain implements Step {
                 owing.stream()
                         .map(endpoint -> endpoint.name + " owes " + endpoint.copies)
                         .toList());
+        Optional<EndpointLedger> keeping = owing.stream()
+                .filter(endpoint -> endpoint.copies.stream()
+                        .anyMatch(copy -> copy.isKeptAfterRejection() && copy.isListedAs(MessageState.HELD)))
+                .findFirst();
         if (world.clients.isEmpty()) {
             bindAll(world);
+        } else if (keeping.isPresent() && world.clients.values().stream().allMatch(client -> client.unsettledDeliveries.isEmpty())) {
+            // Only an operator removes a dead letter that a bean has rejected.
+            new EndpointSteps.MessageAction(keeping.get().name, Selection.ALL, false).apply(world);
         } else if (world.clients.values().stream().allMatch(client -> client.unsettledDeliveries.isEmpty())) {
             new TimeSteps.Advance(owing.stream().anyMatch(endpoint -> endpoint.replay != null) ? 1_000 : 5_000, true)
                     .apply(world);

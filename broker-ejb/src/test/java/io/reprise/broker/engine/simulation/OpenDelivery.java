@@ -136,6 +136,12 @@ final class OpenDelivery {
 
     void rejected() {
         copy.rejectedStep = copy.endpoint.ledger.step();
+        if (copy.rejectedByBeanStep == copy.rejectedStep && copy.isKeptAfterRejection()) {
+            copy.endpoint.mayHaveSuspectMessages = true;
+            withdrawProvisionalCount();
+            end();
+            return;
+        }
         expectDeadLetterIf(!isVoid());
         copy.endpoint.mayHaveSuspectMessages |= batched; // it returns as a suspect if it cannot be dead-lettered
         batched = false;

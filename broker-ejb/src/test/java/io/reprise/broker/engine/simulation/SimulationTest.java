@@ -99,6 +99,21 @@ class SimulationTest {
         assertKeepsGuarantees(Trace.of(0, Trace.Mode.SINGLE, steps));
     }
 
+    @Test
+    void deadLetterThatABeanRejectsStaysOnTheLastDeadMessageQueue() {
+        List<Step> steps = List.of(
+                new EndpointSteps.Create("a", EndpointSteps.Type.EXCLUSIVE, "t/>"),
+                new EndpointSteps.Configure("a", Map.of("deadMsgQueue", Ledger.PARK)),
+                new SendSteps.Publish(0, false, List.of(send(1))),
+                new EndpointSteps.MessageAction("a", Selection.ALL, true),
+                new ConsumerSteps.Bind(0, Ledger.PARK, Client.Kind.BATCHING, Selection.ALL, 5, 0, false),
+                new ConsumerSteps.Settle(0, 0, Outcome.REJECT),
+                new TimeSteps.Advance(5_000, true),
+                new FinalDrain());
+
+        assertKeepsGuarantees(Trace.of(0, Trace.Mode.SINGLE, steps));
+    }
+
     /** Trimming the first message would be enough for the quota, but the rest of its commit goes with it. */
     @Test
     void fullLogOvertakesAReplayByAWholeCommit() {

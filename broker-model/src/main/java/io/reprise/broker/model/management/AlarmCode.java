@@ -10,9 +10,9 @@ import java.util.Locale;
 public enum AlarmCode {
     MESSAGES_HELD(
             "endpoint",
-            "Messages are held because they are corrupt, or their dead message queue is missing, disabled or full. Expired messages are also held while the server has no heap for more dead letters.",
+            "Messages are held because they are corrupt, or their dead message queue is missing, disabled or full. Expired messages are also held while the server has no heap for more dead letters. So are dead letters that a bean has rejected.",
             "Check `heldReason` on the messages in state `held`. Create, enable or drain the dead message"
-                    + " queue, and they move automatically. If the heap is the reason, follow `heap-filling`. Corrupt messages can only be deleted."),
+                    + " queue, and they move automatically. If the heap is the reason, follow `heap-filling`. Retry or delete a rejected dead letter. Corrupt messages can only be deleted."),
     DEAD_MESSAGE_QUEUE_FILLING(
             "queue",
             "A dead message queue uses more than 80 % of its quota, not counting the part that `spoolReservePercent` reserves.",

@@ -27,6 +27,7 @@ final class FlowPause implements Presenter.OutcomeListener {
     private final BiConsumer<String, Duration> unbind;
     private final ConsecutiveFailures streak;
     private volatile Optional<ProbingFlow> probing = Optional.empty();
+    private volatile Runnable onChange = () -> {};
 
     /** @param unbind pauses the activation for a cause and an interval */
     FlowPause(
@@ -47,7 +48,15 @@ final class FlowPause implements Presenter.OutcomeListener {
 
     /** May wait for another node. */
     void enableProbes(Runnable onChange) {
-        if (flow != null && expectsUncountedFailures()) {
+        this.onChange = onChange;
+        if (expectsUncountedFailures()) {
+            startProbing();
+        }
+    }
+
+    /** Sessions that fail together may each call it. The engine ignores the repeats. */
+    private void startProbing() {
+        if (flow != null && probing.isEmpty()) {
             flow.enableProbes(policy, onChange);
             probing = Optional.of(flow);
             onChange.run();
@@ -70,18 +79,32 @@ final class FlowPause implements Presenter.OutcomeListener {
 
     @Override
     public boolean expectsUncountedFailures() {
-        return policy.failures() > 0 || outages.canOccur();
+        return policy.failures() > 0 || outages.canOccur() || probing.isPresent();
+    }
+
+    @Override
+    public boolean namesOutages() {
+        return !outages.exceptions().names().isEmpty();
     }
 
     @Override
     public Outcome onFailure(Delivery first, Throwable cause) {
-        Optional<String> found = outages.find(first, cause);
+        Optional<String> found = outages.find(first, cause).or(() -> refusedSend(cause));
         found.ifPresent(outage -> probing.ifPresentOrElse(
                 engine -> engine.markOutage(first.msgId(), outage),
                 () -> unbind.accept(outage, policy.intervalAfter(true))));
         return found.isEmpty() && rejections.match(ExceptionChains.of(cause)).isPresent()
                 ? Outcome.REJECT
                 : Outcome.FAIL;
+    }
+
+    /** This outage needs no setting, so probing starts with the first one. A live subscriber has no attempts to save. */
+    private Optional<String> refusedSend(Throwable cause) {
+        if (flow == null || !RoomRefusals.caused(cause)) {
+            return Optional.empty();
+        }
+        startProbing();
+        return Optional.of(RoomRefusals.OUTAGE);
     }
 
     @Override

@@ -36,6 +36,11 @@ record Presenter(
             return Outcome.FAIL;
         }
 
+        /** Whether the bean has {@code outageExceptions}. */
+        default boolean namesOutages() {
+            return false;
+        }
+
         /** Whether the bean can have failures that are not counted, after which only {@code JMSRedelivered} shows a repeat. */
         default boolean expectsUncountedFailures() {
             return false;

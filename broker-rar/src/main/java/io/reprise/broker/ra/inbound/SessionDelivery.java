@@ -35,7 +35,7 @@ final class SessionDelivery implements ConsumerHandler {
     private final SessionTurns.Seat seat;
     private final RunAhead runAhead;
     private final Runnable onClosed;
-    private final Backoff backoff = new Backoff();
+    private final Backoff backoff;
 
     /** Starts at one, so that a flow that ends at once cannot close the session before {@link #start}. */
     private int runningTasks = 1;
@@ -58,6 +58,7 @@ final class SessionDelivery implements ConsumerHandler {
                 vpn, flow, flow.openSession(), this::execute, this, WaitPolicy.lingering(this::linger));
         this.presenter = presenterFactory.apply(receiver);
         this.runAhead = presenter.settlement().runAhead();
+        this.backoff = new Backoff(presenter.bean().outcomes().namesOutages());
     }
 
     void start() {
@@ -92,7 +93,7 @@ final class SessionDelivery implements ConsumerHandler {
         executor.beforeApplicationCode();
         Duration pause = ERROR_DELAY;
         try {
-            pause = backoff.delayAfter(presenter.present(delivery));
+            pause = backoff.delayAfter(presenter.present(delivery), delivery.msgId());
         } catch (RuntimeException e) {
             onError(e);
         } finally {

@@ -1,5 +1,15 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.engine.fixture.ScriptedBean;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.ra.jms.ConnectionSettings;
+import io.reprise.broker.ra.jms.RepriseConnectionFactory;
+import java.util.concurrent.ForkJoinPool;
+import jakarta.jms.XAJMSContext;
+import jakarta.jms.JMSContext;
+import java.util.Map;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
@@ -128,6 +138,61 @@ class BeanOutageTest {
         deployAndWait(1);
 
         assertThat(queue.waiting()).isEqualTo(outage ? List.of("m0:0") : List.of());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"one phase", "two phases", "outside the transaction"})
+    void aSendThatTheReserveRefusesCostsNoAttempt(String mode) throws Exception {
+        VpnAdministration administration = broker.administration(Broker.DEFAULT_VPN);
+        administration.changeVpn(
+                administration.vpn().settings().with(Map.of("maxMsgSpoolUsage", 1, "spoolReservePercent", 10)), -1);
+        vpn.createQueue("night");
+        spec.setRejectExceptions("java.lang.RuntimeException");
+        try (XAJMSContext joined = factory().createXAContext();
+                JMSContext plain = factory().createContext()) {
+            assertThatThrownBy(() -> IntStream.range(0, 30).forEach(i -> sendLarge(plain)))
+                    .hasMessageContaining("spoolReservePercent");
+            service = () -> {
+                if (mode.equals("two phases")) {
+                    manager.getTransaction().enlistResource(new ForeignResource());
+                }
+                manager.getTransaction().enlistResource(joined.getXAResource());
+                sendLarge(mode.startsWith("outside") ? plain : joined);
+            };
+
+            deployAndWait(2);
+
+            assertThat(queue.waiting()).containsExactly("m0:0", "m1:0");
+            assertThat(redelivered).startsWith(false).endsWith(true);
+            assertThat(activation().reason()).contains("no room", "vpn-spool-filling");
+            administration.messages(EndpointKind.QUEUE, "night").delete("");
+            passMinute();
+            passMinute();
+            assertThat(queue.waiting()).isEmpty();
+            assertThat(administration.messages(EndpointKind.QUEUE, "night").count()).isEqualTo(2);
+            assertThat(activation().state()).isEqualTo(ActivationState.RUNNING);
+        }
+    }
+
+    @Test
+    void aSendThatAQueuesOwnQuotaRefusesCounts() throws Exception {
+        vpn.createQueue("night").set("maxMsgSpoolBytes", 1_000);
+        try (JMSContext plain = factory().createContext()) {
+            service = () -> sendLarge(plain);
+
+            deployAndWait(1);
+        }
+
+        assertThat(ScriptedBean.deadLetters(engine.vpn())).isEqualTo(Map.of("m0", 5));
+    }
+
+    private RepriseConnectionFactory factory() {
+        return new RepriseConnectionFactory(
+                engine::broker, Broker.DEFAULT_VPN, ConnectionSettings.DEFAULTS, ForkJoinPool.commonPool());
+    }
+
+    private static void sendLarge(JMSContext context) {
+        context.createProducer().send(context.createQueue("night"), "x".repeat(50_000));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.management.EndpointMessages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -160,6 +161,55 @@ class BeanRejectionTest {
         assertThat(engine.administration().messages(EndpointKind.QUEUE, "dead").after(0, 9))
                 .extracting(letter -> letter.deadLetter().orElseThrow().reason())
                 .containsExactly(DeathReason.REJECTED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"transacted", "auto", "batch", "prepare"})
+    void aRejectedDeadLetterIsHeldAndCanBeRetried(String mode) throws Exception {
+        use(mode);
+        spec.setDestination("#DEAD_MSG_QUEUE");
+        spec.setMaxRedelivery("1");
+        EndpointMessages dead = engine.administration().messages(EndpointKind.QUEUE, "#DEAD_MSG_QUEUE");
+        Stream.of("bad", "b").forEach(text -> vpn.put("q", text));
+        engine.administration().messages(EndpointKind.QUEUE, "q").deadLetter("");
+
+        deploy();
+        passDelay();
+        assertThat(dead.count()).isOne();
+        await().until(() -> dead.after(0, 1).get(0).state() == MessageState.HELD);
+        calls.clear();
+        queue.set("maxRedelivery", 41); // a change of the configuration looks for held messages that can move
+        passDelay();
+
+        assertThat(calls).isEmpty();
+        assertThat(dead.after(0, 9)).singleElement().satisfies(letter -> {
+            assertThat(letter.deliveryCount()).as("or the limit would delete it after a restart").isZero();
+            assertThat(letter.heldReason()).contains("a bean has rejected it");
+        });
+        assertThat(dead.retry("").retried()).isOne();
+        assertThat(queue.waiting()).containsExactly("bad:0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void failuresOfDifferentMessagesSlowOnlyABeanThatNamesNoOutages(boolean namesOutages) throws Exception {
+        queue.set("redeliveryDelayOrderEnabled", false);
+        spec.setRejectExceptions("none");
+        spec.setMaxSequentialDeliveryFailures("0");
+        spec.setOutageExceptions(namesOutages ? "java.net.SocketException" : "none");
+
+        deploy(Stream.concat(Stream.generate(() -> "bad").limit(20), Stream.of("good"))
+                .toArray(String[]::new));
+
+        assertThat(calls.contains("good")).isEqualTo(namesOutages);
+        executor.elapseDelays();
+        executor.runAll();
+        engine.flush(Broker.DEFAULT_VPN);
+        String condition =
+                engine.administration().endpointHealth(EndpointKind.QUEUE, "q").reason();
+        assertThat(condition.matches(".*one attempt a second.*outageExceptions.*rejectExceptions.*"))
+                .as(condition)
+                .isEqualTo(!namesOutages);
     }
 
     @Test
