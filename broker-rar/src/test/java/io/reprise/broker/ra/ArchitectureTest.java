@@ -167,6 +167,7 @@ class ArchitectureTest {
     static final ArchRule serverInternalsHaveOneHome = ServerAccessRule.except(
             "EngineFilter",
             "BeanEndpoint",
+            "ExceptionChains",
             "ExceptionNames",
             "LibraryThreads",
             "ArtemisObjects",

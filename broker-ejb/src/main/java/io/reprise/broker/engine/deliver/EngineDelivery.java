@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.deliver;
 
-import io.reprise.broker.engine.deliver.failure.RejectedDeadLetters;
 import io.reprise.broker.engine.deliver.failure.FailureVerdict;
 import io.reprise.broker.engine.deliver.failure.RecentFailures;
+import io.reprise.broker.engine.deliver.failure.RejectedDeadLetters;
 import io.reprise.broker.engine.deliver.state.BatchRole;
 import io.reprise.broker.engine.deliver.state.ClaimInfo;
 import io.reprise.broker.engine.deliver.state.PendingDeliveryMark;
@@ -255,7 +255,8 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
 
     /** Whether a bean has rejected a message that must not be deleted; see {@link RejectedDeadLetters}. */
     public boolean isKeptAfterRejection() {
-        return isRejectedByBean() && RejectedDeadLetters.keeps(session.dispatch().config(), slot);
+        return isRejectedByBean()
+                && RejectedDeadLetters.keeps(session.dispatch().config(), slot);
     }
 
     private DeliveryEnding ending() {

@@ -104,7 +104,9 @@ final class PausedBeans {
                 monitor.messages().rejectAtNextClaim(delivery.msgId());
                 // A restart forgets the rejection, and a delivery limit would then delete a message that was kept.
                 delivery.verdict(
-                        delivery.isKeptAfterRejection() ? FailureVerdict.UNCOUNTED : FailureVerdict.COUNTED_WITHOUT_DELAY);
+                        delivery.isKeptAfterRejection()
+                                ? FailureVerdict.UNCOUNTED
+                                : FailureVerdict.COUNTED_WITHOUT_DELAY);
             }
         }
     }

@@ -191,10 +191,14 @@ public final class ConditionCheck {
 
     /** The adapter applies this brake. Only it knows whether a bean has {@code outageExceptions}, so the text states that condition. */
     private Optional<String> describeBrake() {
-        return Optional.of(" While its deliveries fail, a bean without outageExceptions slows each session down to one attempt a second."
-                        + " To let the waiting messages through, name the exceptions of an outage in outageExceptions,"
-                        + " or those of bad messages in rejectExceptions.")
-                .filter(text -> trouble.hasBean() && failsEverything() && waiting > 0 && !endpoint.redo().isSerial());
+        return Optional.of(
+                        " While its deliveries fail, a bean without outageExceptions slows each session down to one attempt a second."
+                                + " To let the waiting messages through, name the exceptions of an outage in outageExceptions,"
+                                + " or those of bad messages in rejectExceptions.")
+                .filter(text -> trouble.hasBean()
+                        && failsEverything()
+                        && waiting > 0
+                        && !endpoint.redo().isSerial());
     }
 
     /** A message without a counted attempt fails with an outage exception, which {@code rejectExceptions} cannot overrule. */

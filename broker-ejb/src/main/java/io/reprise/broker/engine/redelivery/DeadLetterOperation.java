@@ -1,10 +1,10 @@
 package io.reprise.broker.engine.redelivery;
 
-import io.reprise.broker.engine.deliver.failure.RejectedDeadLetters;
 import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.deliver.failure.RejectedDeadLetters;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.delivery.DeathReason;
@@ -95,7 +95,8 @@ final class DeadLetterOperation extends Operation {
             int deliveries = source.attempts(slot.msgId());
             if (reason == DeathReason.REJECTED && RejectedDeadLetters.keeps(source.config(), slot)) {
                 kept.add(slot);
-            } else if (!isSuspended() && deadLetters.deadLetter(ref, slot, reason, deliveries, source.failures(), draft)) {
+            } else if (!isSuspended()
+                    && deadLetters.deadLetter(ref, slot, reason, deliveries, source.failures(), draft)) {
                 removed++;
             } else {
                 unmoved.add(slot);

@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.redelivery;
 
-import io.reprise.broker.engine.deliver.failure.RejectedDeadLetters;
 import io.reprise.broker.engine.commit.AdmissionCheck;
 import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.LastValues;
@@ -12,6 +11,7 @@ import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.VpnDispatch;
 import io.reprise.broker.engine.deliver.failure.DeadLetterCapacity;
 import io.reprise.broker.engine.deliver.failure.RecentFailures;
+import io.reprise.broker.engine.deliver.failure.RejectedDeadLetters;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.AckRef;

@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.redelivery;
 
-import io.reprise.broker.engine.deliver.failure.RejectedDeadLetters;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.deliver.failure.RejectedDeadLetters;
 import io.reprise.broker.engine.deliver.read.TimedSearch;
 import io.reprise.broker.engine.deliver.statistics.MessageStatus;
 import io.reprise.broker.engine.endpoint.EndpointConfig;

@@ -83,7 +83,8 @@ public record Settlements(VpnCore core) implements SettlementSink {
 
     /** Counts an attempt for each delivery that the log shows as in progress at the VPN's last stop [LOG.md L24]. */
     public static PendingOutcome countUnsettled(VpnCore core) {
-        return core.write(draft -> draft.state().endpoints().forEach(endpoint -> countUnsettled(endpoint, core, draft)));
+        return core.write(
+                draft -> draft.state().endpoints().forEach(endpoint -> countUnsettled(endpoint, core, draft)));
     }
 
     private static void countUnsettled(EndpointState endpoint, VpnCore core, Draft draft) {

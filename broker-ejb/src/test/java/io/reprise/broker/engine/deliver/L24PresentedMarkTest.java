@@ -1,7 +1,5 @@
 package io.reprise.broker.engine.deliver;
 
-import io.reprise.broker.model.delivery.DeliveryFailure;
-import io.reprise.broker.model.endpoint.EndpointKind;
 import static io.reprise.broker.engine.vpn.TestVpn.NOW;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
@@ -13,8 +11,10 @@ import io.reprise.broker.engine.log.Effect.Presented;
 import io.reprise.broker.engine.store.AppendResult;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;

@@ -1,9 +1,9 @@
 package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.model.management.MessageState;
-import java.util.Optional;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The last step of every trace. It removes all restrictions and consumes every message, to detect messages that are
@@ -48,7 +48,8 @@ final class FinalDrain implements Step {
                 .findFirst();
         if (world.clients.isEmpty()) {
             bindAll(world);
-        } else if (keeping.isPresent() && world.clients.values().stream().allMatch(client -> client.unsettledDeliveries.isEmpty())) {
+        } else if (keeping.isPresent()
+                && world.clients.values().stream().allMatch(client -> client.unsettledDeliveries.isEmpty())) {
             // Only an operator removes a dead letter that a bean has rejected.
             new EndpointSteps.MessageAction(keeping.get().name, Selection.ALL, false).apply(world);
         } else if (world.clients.values().stream().allMatch(client -> client.unsettledDeliveries.isEmpty())) {

@@ -47,7 +47,9 @@ final class MessageStates implements Invariant {
         // Only a consumer moves a held message that is at its delivery limit.
 
         boolean bound = copy.endpoint.bindings.stream().anyMatch(binding -> binding.open);
-        boolean dead = (copy.isListedAs(MessageState.HELD) && (bound || (copy.maxAttempts == 0 && copy.rejectedByBeanStep < 0)) && !copy.isKeptAfterRejection())
+        boolean dead = (copy.isListedAs(MessageState.HELD)
+                        && (bound || (copy.maxAttempts == 0 && copy.rejectedByBeanStep < 0))
+                        && !copy.isKeptAfterRejection())
                 || copy.deadLetterDueStep == copy.endpoint.ledger.step();
         Violation.check(
                 !dead || !copy.endpoint.canDeadLetter(copy), "not dead-lettered", "%s, although there is room", copy);

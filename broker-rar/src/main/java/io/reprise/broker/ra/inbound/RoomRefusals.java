@@ -17,8 +17,8 @@ final class RoomRefusals {
 
     static boolean caused(Throwable failure) {
         return ExceptionChains.of(failure).stream()
-                .anyMatch(cause -> hasQuotaCode(cause)
-                        && SharedRoom.refused(ErrorCode.VPN_QUOTA_EXCEEDED, cause.getMessage()));
+                .anyMatch(cause ->
+                        hasQuotaCode(cause) && SharedRoom.refused(ErrorCode.VPN_QUOTA_EXCEEDED, cause.getMessage()));
     }
 
     private static boolean hasQuotaCode(Throwable cause) {

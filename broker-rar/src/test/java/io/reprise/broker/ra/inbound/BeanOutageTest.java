@@ -1,20 +1,14 @@
 package io.reprise.broker.ra.inbound;
 
-import io.reprise.broker.engine.fixture.ScriptedBean;
-import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.management.VpnAdministration;
-import io.reprise.broker.ra.jms.ConnectionSettings;
-import io.reprise.broker.ra.jms.RepriseConnectionFactory;
-import java.util.concurrent.ForkJoinPool;
-import jakarta.jms.XAJMSContext;
-import jakarta.jms.JMSContext;
-import java.util.Map;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.OverLink;
+import io.reprise.broker.engine.fixture.ScriptedBean;
 import io.reprise.broker.engine.fixture.SettableClock;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.spi.management.ActivationState;
 import io.reprise.broker.model.spi.management.ActivationView;
 import io.reprise.broker.model.spi.management.Activations;
@@ -29,13 +23,19 @@ import io.reprise.broker.ra.fake.ObservedEndpoint;
 import io.reprise.broker.ra.fake.ObservedVpn;
 import io.reprise.broker.ra.fake.TestContainer;
 import io.reprise.broker.ra.fake.TestTransactions;
+import io.reprise.broker.ra.jms.ConnectionSettings;
+import io.reprise.broker.ra.jms.RepriseConnectionFactory;
+import jakarta.jms.JMSContext;
 import jakarta.jms.Message;
+import jakarta.jms.XAJMSContext;
 import jakarta.transaction.TransactionManager;
 import java.net.ConnectException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ForkJoinPool;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.stream.IntStream;
@@ -169,7 +169,8 @@ class BeanOutageTest {
             passMinute();
             passMinute();
             assertThat(queue.waiting()).isEmpty();
-            assertThat(administration.messages(EndpointKind.QUEUE, "night").count()).isEqualTo(2);
+            assertThat(administration.messages(EndpointKind.QUEUE, "night").count())
+                    .isEqualTo(2);
             assertThat(activation().state()).isEqualTo(ActivationState.RUNNING);
         }
     }

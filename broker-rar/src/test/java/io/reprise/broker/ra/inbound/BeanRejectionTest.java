@@ -1,6 +1,5 @@
 package io.reprise.broker.ra.inbound;
 
-import io.reprise.broker.model.management.EndpointMessages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,6 +10,7 @@ import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.vpn.Broker;
@@ -183,7 +183,9 @@ class BeanRejectionTest {
 
         assertThat(calls).isEmpty();
         assertThat(dead.after(0, 9)).singleElement().satisfies(letter -> {
-            assertThat(letter.deliveryCount()).as("or the limit would delete it after a restart").isZero();
+            assertThat(letter.deliveryCount())
+                    .as("or the limit would delete it after a restart")
+                    .isZero();
             assertThat(letter.heldReason()).contains("a bean has rejected it");
         });
         assertThat(dead.retry("").retried()).isOne();

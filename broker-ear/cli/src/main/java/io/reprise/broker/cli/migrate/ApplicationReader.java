@@ -148,7 +148,8 @@ record ApplicationReader(ApplicationChecks checks, Expressions expressions) {
                 && !OPTIONAL_JAVAX.matcher(entry.location()).matches()) {
             checks.javaxUsedBy(entry.location());
         }
-        if (readsRedeliveredFlag(constants) && !LIBRARY.matcher(entry.location()).matches()) {
+        if (readsRedeliveredFlag(constants)
+                && !LIBRARY.matcher(entry.location()).matches()) {
             checks.redeliveredFlagReadBy(entry.location());
         }
         if (constants.contains("/jms/JMS") || constants.contains("/ejb/MessageDriven;")) {
