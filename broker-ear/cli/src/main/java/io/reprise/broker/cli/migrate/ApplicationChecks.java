@@ -123,6 +123,7 @@ record ApplicationChecks(
 
     private void tuningProperties(String file, String bean, Map<String, String> properties) {
         IgnoredProperties.of(bean, properties).forEach(finding -> report.problem(file, finding));
+        WaitingBeans.of(bean, properties).ifPresent(finding -> report.note(file, finding));
         if (properties.containsKey("consumerWindowSize")) {
             report.note(
                     file,

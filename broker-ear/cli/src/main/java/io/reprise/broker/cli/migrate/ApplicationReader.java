@@ -80,7 +80,7 @@ record ApplicationReader(ApplicationChecks checks, Expressions expressions) {
                     .map(binding -> binding.childText("resource-adapter-name"))
                     .findFirst()
                     .orElse("");
-            checks.bean(
+            checkBean(
                     root.file(),
                     name,
                     adapter,
@@ -201,8 +201,12 @@ record ApplicationReader(ApplicationChecks checks, Expressions expressions) {
                                 ? text(file, property, "propertyValue")
                                 : property.value("propertyValue").asString());
             });
-            checks.bean(file, type.simpleName(), adapter, activation);
+            checkBean(file, type.simpleName(), adapter, activation);
         });
+    }
+
+    private void checkBean(String file, String name, String adapter, Map<String, String> activation) {
+        checks.bean(file, name, adapter, WaitingBeans.resolve(file, activation, expressions));
     }
 
     /** Returns the annotations whose names end so, including repeated ones. */

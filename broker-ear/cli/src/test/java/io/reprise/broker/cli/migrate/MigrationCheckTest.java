@@ -252,6 +252,35 @@ class MigrationCheckTest {
         assertThat(problems(SAFE, descriptor)).hasSize(expected).allMatch(("bean Mailer: " + name)::equals);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "1, clientId, a, '', true",
+        "${sessions:1}, clientId, a, '', true",
+        "${sessions}, clientId, a, '', false",
+        "2, clientId, a, '', false",
+        "1, acknowledgeMode, Dups-ok-acknowledge, '', false",
+        "1, maxUnconfirmedMessages, 100, '', false",
+        "1, clientId, a, 100, false"
+    })
+    void aBeanThatWaitsForEachCommitIsANote(
+            String sessions, String name, String value, String systemProperty, boolean expected) throws IOException {
+        String property = "<activation-config-property><activation-config-property-name>%s"
+                + "</activation-config-property-name><activation-config-property-value>%s"
+                + "</activation-config-property-value></activation-config-property>";
+        Path descriptor = Files.writeString(
+                folder.resolve("ejb-jar.xml"),
+                "<ejb-jar><message-driven><ejb-name>Mailer</ejb-name><activation-config>"
+                        + property.formatted("maxSession", sessions) + property.formatted(name, value)
+                        + "</activation-config></message-driven></ejb-jar>");
+
+        Report report = check(SAFE, Map.of("reprise.maxUnconfirmedMessages", systemProperty), descriptor);
+
+        assertThat(report.problems()).isEmpty();
+        assertThat(report.notes())
+                .filteredOn(note -> note.finding().subject().equals("bean Mailer: maxSession=1"))
+                .hasSize(expected ? 1 : 0);
+    }
+
     @Test
     void bridgeToAnotherServerAndTheDeadMessageQueuesAreNotes() {
         Report report =
