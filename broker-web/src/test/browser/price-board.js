@@ -35,7 +35,8 @@ page.on("pageerror", (error) => {
 await page.goto(`http://127.0.0.1:${relay.address().port}${board.pathname}`, { timeout: 0 });
 
 for await (const command of createInterface({ input: process.stdin })) {
-  if (command !== "read") online = command === "connect";
+  if (command === "silence") sockets.forEach((socket) => socket.unpipe());
+  else if (command !== "read") online = command === "connect";
   if (!online) sockets.forEach((socket) => socket.destroy());
   const rows = () =>
     JSON.stringify({ rows: Array.from(document.querySelectorAll("#board > *"), (row) => row.textContent) });

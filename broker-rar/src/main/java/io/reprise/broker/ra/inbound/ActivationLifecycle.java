@@ -290,9 +290,9 @@ final class ActivationLifecycle {
         }
         status.setStandby(standbyCause);
         if (status.state() == ActivationState.RUNNING) {
-            String failure = flow.bean().calls().creationFailure();
+            String failure = flow.bean().problem();
             status.updateReason(failure.isEmpty() ? leftovers : failure);
-            reports.creationFailure(failure);
+            reports.beanProblem(failure);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
+import static io.reprise.broker.ra.inbound.ActivationProperty.NOTIFY_LIVE;
 import static io.reprise.broker.ra.inbound.ActivationProperty.*;
 import static io.reprise.broker.ra.inbound.ActivationProperty.CONSUMER_MAX_RATE;
 import static io.reprise.broker.ra.inbound.ActivationProperty.FAILURE_PAUSE_INTERVAL;
@@ -208,6 +209,10 @@ final class ActivationParser {
     /** Returns the live (queueless) topic subscription, if any. Setting any of its properties makes the bean a live subscriber. */
     private Optional<LiveSubscriptionSpec> live() {
         boolean mirror = rawProperties.flag(MIRROR, false);
+        boolean notifyLive = rawProperties.flag(NOTIFY_LIVE, false);
+        if (notifyLive && !mirror) {
+            rawProperties.addConflict(NOTIFY_LIVE, MIRROR, "it needs mirror=true");
+        }
         boolean liveOptionSet = mirror
                 || rawProperties.text(SNAPSHOT).isPresent()
                 || rawProperties.text(HISTORY).isPresent()
@@ -230,7 +235,7 @@ final class ActivationParser {
         rejectEndpointOnlyProperties();
         if (mirror) {
             rejectConflictsWithMirror(history, snapshot);
-            return Optional.of(LiveSubscriptionSpec.ofMirror(conflation));
+            return Optional.of(LiveSubscriptionSpec.ofMirror(conflation, notifyLive));
         }
         return Optional.of(LiveSubscriptionSpec.of(history, snapshot, conflation));
     }

@@ -241,6 +241,11 @@ public enum ActivationProperty {
             "false",
             "A live subscriber gets only retained messages, and the messages `DELETED` and `RESET`, so that it can keep "
                     + "a copy of the snapshots. It has one session, and no selector or history."),
+    NOTIFY_LIVE(
+            LiveSubscriptionSpec.NOTIFY_LIVE,
+            "`true`, `false`",
+            "false",
+            "A mirror also gets the message `LIVE` whenever its table has become complete."),
     PARTITION_COUNT("partitionCount", Support.NOT_BUILT),
 
     PROVIDER_ADAPTER_JNDI("providerAdapterJNDI", Support.LEGACY),

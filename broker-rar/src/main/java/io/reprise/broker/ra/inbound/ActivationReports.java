@@ -89,8 +89,8 @@ final class ActivationReports {
         setAlarm(AlarmCode.ACTIVATION_UNBOUND, failure.isCollision() ? "" : failure.reason());
     }
 
-    /** @param failure why the server cannot create the bean; empty if it can */
-    synchronized void creationFailure(String failure) {
+    /** @param failure see {@link BoundBean#problem} */
+    synchronized void beanProblem(String failure) {
         if (!failure.isEmpty()) {
             health(health -> health.reportWaiting(name, vpn(), failure));
         } else if (enginePause.isEmpty()

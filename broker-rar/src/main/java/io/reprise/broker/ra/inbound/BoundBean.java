@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.ra.live.LiveFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.ra.jms.DeserializationAllowList;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
@@ -10,4 +11,11 @@ record BoundBean(
         MessageEndpointFactory factory,
         DeserializationAllowList allowList,
         BeanCalls calls,
-        Presenter.OutcomeListener outcomes) {}
+        Presenter.OutcomeListener outcomes) {
+
+    /** Returns why the bean keeps failing to take its messages, or an empty text. */
+    String problem() {
+        String creationFailure = calls.creationFailure();
+        return creationFailure.isEmpty() && flow instanceof LiveFlow live ? live.mirrorProblem() : creationFailure;
+    }
+}

@@ -1,21 +1,41 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.ra.environment.AdapterExecutor;
+import org.jspecify.annotations.Nullable;
+import io.reprise.broker.ra.live.FailedChanges;
+import io.reprise.broker.ra.live.LiveDelivery;
 import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
 
 /**
- * Settles the deliveries of a live subscriber (a bean on a topic, without a queue). Nothing is acknowledged or redelivered, whatever the
- * outcome of the bean's transaction (see docs/snapshots.md). A message that the bean has not seen is released.
+ * Settles the deliveries of a live subscriber (a bean on a topic, without a queue). Nothing is acknowledged, and only a mirror's
+ * failed changes are repeated (see docs/snapshots.md). A message that the bean has not seen is released.
  */
-record LiveSettlement(CreditReceiver receiver) implements Settlement {
+record LiveSettlement(CreditReceiver receiver, AdapterExecutor executor) implements Settlement {
 
     @Override
     public DeliveryOutcome end(Delivery delivery, DeliveryAttempt attempt) {
+        Throwable failure = attempt.failure();
+        if (delivery instanceof LiveDelivery change && change.mirror() != null) {
+            // A rollback leaves the table as wrong as an exception does.
+            failure = attempt.cause();
+            report(change.mirror(), change, failure);
+        }
         if (attempt.wasRefused()) {
             receiver.settle(delivery.token(), Outcome.RELEASE);
             return DeliveryOutcome.REFUSED;
         }
-        return attempt.failure() == null ? DeliveryOutcome.DONE : DeliveryOutcome.FAILED;
+        return failure == null ? DeliveryOutcome.DONE : DeliveryOutcome.FAILED;
+    }
+
+    /** A refusal is reported too, because the flow may close before it delivers the released change. */
+    private void report(FailedChanges changes, LiveDelivery change, @Nullable Throwable failure) {
+        if (failure == null) {
+            changes.applied(change);
+        } else {
+            changes.failed(change, BeanFailures.describe(failure).rootCause().summary())
+                    .ifPresent(delay -> executor.schedule(delay, changes::endDelay));
+        }
     }
 }

@@ -133,7 +133,7 @@ final class PresenterFactory {
 
     private Settlement settlement(CreditReceiver receiver, SessionTurns.Seat seat, FlowContext flow) {
         if (live) {
-            return new LiveSettlement(receiver);
+            return new LiveSettlement(receiver, environment.executor());
         }
         if (transacted) {
             return new TransactedSettlement(

@@ -215,6 +215,10 @@ public class RepriseActivationSpec extends RemoteActivationProperties implements
         putProperty("mirror", value);
     }
 
+    public void setNotifyLive(String value) {
+        putProperty("notifyLive", value);
+    }
+
     public void setReplayFrom(String value) {
         putProperty("replayFrom", value);
     }

@@ -7,10 +7,11 @@ import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message delivered to a live subscriber (a topic subscriber without a queue). It is never acknowledged or redelivered. Immutable.
+ * A message delivered to a live subscriber (a topic subscriber without a queue). It is never acknowledged. Immutable.
  *
  * @param type the value of {@code JMS_Reprise_MessageType}
  * @param live the message with its position in its topic's sequence
+ * @param mirror where a bean reports the outcome of a mirror's change; null for other subscribers
  * @param discardedBefore the number of direct messages that this consumer lost since the previous message
  * @param recoveryComplete whether the catch-up after a reconnect, just before this message, delivered all missed messages; null if
  *     there was none
@@ -19,11 +20,15 @@ public record LiveDelivery(
         long deliveryNumber,
         String type,
         LiveMessage live,
-        boolean isMirrored,
+        @Nullable FailedChanges mirror,
         long discardedBefore,
         @Nullable Boolean recoveryComplete,
         PositionTracker<?>.TrackedEvent trackedEvent)
         implements Delivery {
+
+    public boolean isMirrored() {
+        return mirror != null;
+    }
 
     /** Returns a negative token, which cannot collide with that of an endpoint's delivery. */
     @Override

@@ -22,12 +22,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adapts a live subscription (a topic subscription without a queue) to {@link ConsumerFlow}. Its sessions take turns reading one
- * stream, and the messages are never acknowledged or redelivered. If the broker ends the stream, for example for lack of memory, the
+ * stream, and the messages are never acknowledged. If the broker ends the stream, for example for lack of memory, the
  * flow subscribes again and recovers the missed messages. If that fails, the flow ends. Thread-safe.
  */
 public final class LiveFlow implements ConsumerFlow {
     private final InstantSource clock;
     private final LiveSource source;
+    private final FailedChanges failedChanges;
     /** Lets one thread poll at a time, and guards the source and the released deliveries. */
     private final Object pollLock = new Object();
 
@@ -39,7 +40,8 @@ public final class LiveFlow implements ConsumerFlow {
     private boolean closed;
     private String endReason = "";
 
-    private LiveFlow(Function<Runnable, LiveSource> subscribe, InstantSource clock) {
+    private LiveFlow(Function<Runnable, LiveSource> subscribe, FailedChanges failedChanges, InstantSource clock) {
+        this.failedChanges = failedChanges;
         this.clock = clock;
         this.source = subscribe.apply(this::signal);
     }
@@ -71,10 +73,16 @@ public final class LiveFlow implements ConsumerFlow {
                 ready -> {
                     LiveSubscriber subscriber = new LiveSubscriber(vpn, topic, clientName, resumePosition, ready);
                     return spec.mirror()
-                            ? new MirrorSource(subscriber, spec.conflation(), clock)
+                            ? new MirrorSource(subscriber, spec, clock)
                             : new MessageSource(subscriber, spec, selector);
                 },
+                resumePosition.failedChanges,
                 clock);
+    }
+
+    /** Returns why a mirror bean's table has been wrong for some time, or an empty text. */
+    public String mirrorProblem() {
+        return failedChanges.problem();
     }
 
     @Override

@@ -74,7 +74,7 @@ final class MessageSource implements LiveSource {
                         ++lastDeliveryNumber,
                         received.type().name(),
                         received.message(),
-                        false,
+                        null,
                         discarded,
                         recoveryComplete,
                         tracker.track(covers));

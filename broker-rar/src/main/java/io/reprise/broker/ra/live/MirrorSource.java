@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.live;
 
+import io.reprise.broker.model.live.Expiry;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.MirrorEvent;
 import io.reprise.broker.model.live.MirrorPosition;
@@ -9,24 +10,35 @@ import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The events of a mirror as deliveries. {@code DELETED} and {@code RESET} are messages without a body. */
+/** The events of a mirror as deliveries. {@code DELETED}, {@code RESET} and {@code LIVE} are messages without a body. */
 final class MirrorSource implements LiveSource {
+    static final String RESET = "RESET";
+    static final String LIVE = "LIVE";
+
     private final LiveSubscriber subscriber;
-    private final Duration conflation;
+    private final LiveSubscriptionSpec spec;
+    private final FailedChanges failed;
     private final InstantSource clock;
     private final PositionTracker<MirrorPosition> tracker;
     private volatile MirrorSubscription subscription;
     private boolean hasReceived;
     private long lastDeliveryNumber;
 
-    MirrorSource(LiveSubscriber subscriber, Duration conflation, InstantSource clock) {
+    /** Whether the first snapshots have ended. A restart waits for that, so that a {@code RESET} that always fails starves no subject. */
+    private boolean hasSynced;
+
+    private boolean owesLive;
+    private boolean repeatsFirst;
+
+    MirrorSource(LiveSubscriber subscriber, LiveSubscriptionSpec spec, InstantSource clock) {
         this.subscriber = subscriber;
-        this.conflation = conflation;
+        this.spec = spec;
+        this.failed = subscriber.position().failedChanges;
+        failed.onDue(subscriber.ready());
         this.clock = clock;
         this.tracker = new PositionTracker<>(subscriber.position().ofMirror);
         this.subscription = subscribe();
@@ -34,34 +46,70 @@ final class MirrorSource implements LiveSource {
 
     private MirrorSubscription subscribe() {
         MirrorRequest request =
-                MirrorRequest.of(List.of(subscriber.topic()), tracker.lastTaken(), conflation, subscriber.clientName());
+                MirrorRequest.of(List.of(subscriber.topic()), tracker.lastTaken(), spec.conflation(), subscriber.clientName());
         return subscriber.vpn().live().mirror(request, subscriber.ready());
     }
 
     @Override
     public @Nullable LiveDelivery next() {
-        for (MirrorEvent event = subscription.poll(); event != null; event = subscription.poll()) {
-            hasReceived = true;
-            if (event instanceof MirrorEvent.Value value) {
-                return delivery(event, value.type().name(), value.message());
-            }
-            if (event instanceof MirrorEvent.Deleted deleted) {
-                return delivery(event, "DELETED", notice(deleted.subject()));
-            }
-            if (event instanceof MirrorEvent.Reset) {
-                return delivery(event, "RESET", notice(subscriber.topic().text()));
-            }
-            tracker.pass(event.position());
+        if (hasSynced && failed.isRestartDue()) {
+            // The flow subscribes again.
+            subscription.close();
+            tracker.forget();
+            return null;
         }
-        subscription
-                .idlePosition()
-                .filter(idle -> !idle.equals(tracker.lastTaken()))
-                .ifPresent(tracker::pass);
-        return null;
+        boolean isComplete = hasSynced && failed.confirmComplete();
+        if (isComplete && owesLive) {
+            owesLive = false;
+            return delivery(null, LIVE, notice(subscriber.topic().text()));
+        }
+        // Repeats and new events take turns, so that neither can starve the other.
+        repeatsFirst = !repeatsFirst;
+        LiveDelivery first = repeatsFirst ? nextRepeat() : nextEvent();
+        if (first != null) {
+            return first;
+        }
+        return repeatsFirst ? nextEvent() : nextRepeat();
     }
 
-    private LiveDelivery delivery(MirrorEvent event, String type, LiveMessage message) {
-        return new LiveDelivery(++lastDeliveryNumber, type, message, true, 0, null, tracker.track(event.position()));
+    private @Nullable LiveDelivery nextRepeat() {
+        LiveDelivery repeat = failed.nextDue();
+        while (repeat != null && Expiry.hasPassed(repeat.expirationMillis(), clock.millis())) {
+            skip(repeat);
+            repeat = failed.nextDue();
+        }
+        return repeat;
+    }
+
+    private @Nullable LiveDelivery nextEvent() {
+        MirrorEvent event = subscription.poll();
+        if (event == null) {
+            subscription
+                    .idlePosition()
+                    .filter(idle -> !idle.equals(tracker.lastTaken()))
+                    .ifPresent(tracker::pass);
+            return null;
+        }
+        hasReceived = true;
+        if (event instanceof MirrorEvent.Value value) {
+            return delivery(event.position(), value.type().name(), value.message());
+        }
+        if (event instanceof MirrorEvent.Deleted deleted) {
+            return delivery(event.position(), "DELETED", notice(deleted.subject()));
+        }
+        hasSynced = event instanceof MirrorEvent.Synced;
+        owesLive = spec.notifyLive();
+        if (!hasSynced) {
+            return delivery(null, RESET, notice(subscriber.topic().text()));
+        }
+        tracker.pass(event.position());
+        return next();
+    }
+
+    private LiveDelivery delivery(@Nullable MirrorPosition position, String type, LiveMessage message) {
+        LiveDelivery delivery = new LiveDelivery(++lastDeliveryNumber, type, message, failed, 0, null, tracker.track(position));
+        failed.taken(delivery);
+        return delivery;
     }
 
     private LiveMessage notice(String topic) {
@@ -75,6 +123,7 @@ final class MirrorSource implements LiveSource {
     @Override
     public void skip(LiveDelivery expired) {
         expired.trackedEvent().markDone();
+        failed.applied(expired);
     }
 
     @Override
@@ -85,6 +134,7 @@ final class MirrorSource implements LiveSource {
     @Override
     public void resubscribe() {
         hasReceived = false;
+        hasSynced = false;
         subscription = subscribe();
     }
 

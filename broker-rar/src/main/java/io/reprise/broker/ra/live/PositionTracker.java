@@ -54,6 +54,13 @@ final class PositionTracker<P> {
         track(position).markDone();
     }
 
+    /** Makes the next subscription start without a position. */
+    synchronized void forget() {
+        pending.clear();
+        lastTaken = null;
+        resumePosition.set(null);
+    }
+
     private synchronized void advance(TrackedEvent event) {
         event.done = true;
         for (TrackedEvent first = pending.peek(); first != null && first.done; first = pending.peek()) {

@@ -9,4 +9,5 @@ import org.jspecify.annotations.Nullable;
 public final class ResumePosition {
     final AtomicReference<@Nullable StreamPosition> ofMessages = new AtomicReference<>();
     final AtomicReference<@Nullable MirrorPosition> ofMirror = new AtomicReference<>();
+    final FailedChanges failedChanges = new FailedChanges();
 }

@@ -276,6 +276,7 @@ class ActivationPropertiesTest {
     @ParameterizedTest
     @CsvSource({
         "topicDelivery, guaranteed, history, 5, topicDelivery = 'guaranteed': contradicts history = '5'",
+        "mirror, false, notifyLive, true, notifyLive = 'true': contradicts mirror",
         "mirror, true, history, 5, history = '5': contradicts mirror",
         "mirror, true, snapshot, false, snapshot = 'false': contradicts mirror",
         "mirror, true, maxSession, 2, maxSession = '2': contradicts mirror",

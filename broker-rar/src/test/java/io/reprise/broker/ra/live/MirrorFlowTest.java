@@ -57,7 +57,7 @@ class MirrorFlowTest {
         return LiveFlow.open(
                 broker.broker().vpn("default"),
                 TopicFilter.ofDirectSubscriber("prices/*"),
-                LiveSubscriptionSpec.ofMirror(Duration.ZERO),
+                LiveSubscriptionSpec.ofMirror(Duration.ZERO, false),
                 "",
                 "board",
                 position,

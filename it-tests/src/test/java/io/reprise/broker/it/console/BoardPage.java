@@ -31,6 +31,11 @@ public final class BoardPage implements AutoCloseable {
         ask("disconnect");
     }
 
+    /** Leaves the page's connections open, but passes no more data on them. */
+    void silence() throws IOException {
+        ask("silence");
+    }
+
     void connect() throws IOException {
         ask("connect");
     }

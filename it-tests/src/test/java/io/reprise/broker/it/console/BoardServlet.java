@@ -21,7 +21,7 @@ public class BoardServlet extends HttpServlet {
         PrintWriter out = response.getWriter();
         try {
             Map<?, ?> prices = (Map<?, ?>)
-                    Class.forName("snapshots_md.PriceBoard").getField("PRICES").get(null);
+                    Class.forName("snapshots_md.PriceBoard").getMethod("prices").invoke(null);
             prices.forEach((subject, price) -> out.println(subject + ": " + price));
         } catch (ReflectiveOperationException e) {
             throw new ServletException(e);

@@ -33,7 +33,7 @@ class PriceBoardIT {
     private Path classes;
 
     @Test
-    void boardsAreRightAfterADisconnectionAndAKill() throws Exception {
+    void boardsAreRightAfterADisconnectionAKillAndASilentLink() throws Exception {
         try (DedicatedServer broker = DedicatedServer.start("price-board");
                 BoardPage page = deployBoards(broker.server())) {
             WildFlyServer server = broker.server();
@@ -55,6 +55,10 @@ class PriceBoardIT {
             feed.changeWithDirectMessages();
             page.connect();
             invokeOnBean(server, "start-delivery");
+            awaitPrices(feed, page, server);
+
+            page.silence();
+            feed.changeOne("3.00");
             awaitPrices(feed, page, server);
         }
     }

@@ -50,7 +50,7 @@ record LiveOptions(String address, Map<String, String> options) {
                 throw invalidOption(
                         address, MIRROR + " with " + SNAPSHOT + "=false, " + HISTORY + " or " + EPOCH, "one of them");
             }
-            return Optional.of(LiveSubscriptionSpec.ofMirror(conflation));
+            return Optional.of(LiveSubscriptionSpec.ofMirror(conflation, false));
         }
         if (!snapshot && (history > 0 || position.isPresent())) {
             throw invalidOption(address, SNAPSHOT + "=false with " + HISTORY + " or " + EPOCH, "one of them");
@@ -60,7 +60,7 @@ record LiveOptions(String address, Map<String, String> options) {
         }
         LiveSubscriptionSpec withoutPosition = LiveSubscriptionSpec.of(history, snapshot, conflation);
         return Optional.of(
-                position.map(after -> new LiveSubscriptionSpec(new LiveStart.AfterPosition(after), conflation, false))
+                position.map(after -> new LiveSubscriptionSpec(new LiveStart.AfterPosition(after), conflation, false, false))
                         .orElse(withoutPosition));
     }
 
