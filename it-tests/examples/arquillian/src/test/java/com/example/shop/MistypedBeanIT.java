@@ -18,7 +18,7 @@ class MistypedBeanIT {
 
     @Deployment
     static WebArchive application() {
-        return ShrinkWrap.create(WebArchive.class, "refunds.war").addClass(Refunds.class);
+        return ShrinkWrap.create(WebArchive.class, "refunds.war").addClasses(Refunds.class, Audit.class);
     }
 
     @Test
@@ -30,6 +30,15 @@ class MistypedBeanIT {
 
         assertNamesTheFault(() -> broker.assertThatMessage().within(Duration.ZERO).wasConsumed());
         assertNamesTheFault(() -> broker.assertNothingLeft(Duration.ZERO));
+    }
+
+    @Test
+    void failureShowsTheWarningAboutAnUnknownProperty(TestBroker broker) {
+        broker.publish("refunds/tea", "1");
+
+        String text = assertThrows(AssertionError.class, () -> broker.assertThatMessage().within(Duration.ZERO).wasConsumed()).getMessage();
+
+        assertTrue(text.contains("ActivationConfigProperty subscription will be ignored"), text);
     }
 
     private static void assertNamesTheFault(Executable call) {

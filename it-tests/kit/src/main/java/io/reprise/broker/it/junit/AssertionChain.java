@@ -1,5 +1,6 @@
 package io.reprise.broker.it.junit;
 
+import io.reprise.broker.it.junit.driver.Body;
 import io.reprise.broker.it.junit.driver.BrokerDriver;
 import io.reprise.broker.it.junit.driver.MessageFilter;
 import io.reprise.broker.it.junit.driver.ObservedMessage;
@@ -33,10 +34,23 @@ record AssertionChain(List<Passed> passed) {
     /** @param arrival the index among the message's selected arrivals; 0 for a publication */
     record Match(String message, int arrival) {}
 
-    record Step(Subject subject, MessageFilter filter, String expectation, Predicate<Arrival> condition) {
+    /** @param counts whether it asserts a number of messages, which an unreadable body would make a guess */
+    record Step(Subject subject, MessageFilter filter, String expectation, Predicate<Arrival> condition, boolean counts) {
         Stream<Match> matches(BrokerDriver driver) {
             return driver.find(filter).stream()
+                    .filter(message -> indexes(message).findAny().isPresent() && hasBody(message))
                     .flatMap(message -> indexes(message).mapToObj(index -> new Match(message.identity(), index)));
+        }
+
+        private boolean hasBody(ObservedMessage message) {
+            try {
+                return message.uncheckedBody() == null || filter.selects(message.uncheckedBody());
+            } catch (Body.UnreadableException e) {
+                if (counts) {
+                    throw new IllegalStateException("Cannot tell whether to count a message as " + filter + ". " + e.getMessage() + ". Select by a property, a topic or a queue instead", e);
+                }
+                return false;
+            }
         }
 
         private IntStream indexes(ObservedMessage message) {

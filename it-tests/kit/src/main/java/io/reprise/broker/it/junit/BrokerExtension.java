@@ -1,5 +1,6 @@
 package io.reprise.broker.it.junit;
 
+import java.util.function.Predicate;
 import io.reprise.broker.it.junit.driver.DriverCall;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.XAConnectionFactory;
@@ -61,8 +62,9 @@ abstract class BrokerExtension<A extends Annotation>
     }
 
     @Override
-    public void beforeAll(ExtensionContext context) {
+    public void beforeAll(ExtensionContext context) throws IllegalAccessException {
         begin(context.getRequiredTestClass());
+        inject(context.getRequiredTestClass(), null);
     }
 
     /** A class with one instance for all tests is constructed before {@link #beforeAll}. */
@@ -114,11 +116,17 @@ abstract class BrokerExtension<A extends Annotation>
 
     @Override
     public void postProcessTestInstance(Object test, ExtensionContext context) throws IllegalAccessException {
-        for (Field field : AnnotationSupport.findAnnotatedFields(test.getClass(), Injected.class)) {
+        inject(test.getClass(), test);
+    }
+
+    /** Sets an instance's fields, or without one the static fields. */
+    private void inject(Class<?> testClass, @Nullable Object test) throws IllegalAccessException {
+        Predicate<Field> isDue = field -> Modifier.isStatic(field.getModifiers()) == (test == null);
+        for (Field field : AnnotationSupport.findAnnotatedFields(testClass, Injected.class, isDue)) {
             Object value = find(field.getType());
-            if (value == null || Modifier.isStatic(field.getModifiers())) {
+            if (value == null) {
                 throw new ExtensionConfigurationException("Cannot inject " + field
-                        + ". Allowed: instance fields of the types "
+                        + ". Allowed: fields of the types "
                         + injectable.keySet().stream().map(Class::getSimpleName).toList());
             }
             field.setAccessible(true);

@@ -6,7 +6,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Marks an instance field that {@link RepriseTest} or {@link RepriseArquillianTest} sets. Parameters need no annotation. */
+/**
+ * Marks a field that {@link RepriseTest} or {@link RepriseArquillianTest} sets. A static field is set before the {@code @BeforeAll}
+ * methods. Parameters need no annotation.
+ */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.FIELD)

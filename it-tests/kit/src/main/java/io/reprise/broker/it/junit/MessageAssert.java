@@ -1,5 +1,8 @@
 package io.reprise.broker.it.junit;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import io.reprise.broker.it.junit.driver.Body;
 import io.reprise.broker.it.junit.AssertionChain.Match;
 import io.reprise.broker.it.junit.AssertionChain.Step;
 import io.reprise.broker.it.junit.AssertionChain.Subject;
@@ -27,6 +30,7 @@ import java.util.function.Predicate;
  */
 public final class MessageAssert {
     private static final IntPredicate SOME = count -> count > 0;
+    private static final int MAX_OBJECTS = 5;
 
     private final BrokerDriver driver;
     private final MessageFilter filter;
@@ -40,7 +44,7 @@ public final class MessageAssert {
         this.chain = chain;
     }
 
-    /** Selects a text body, or a bytes body with that text in UTF-8. */
+    /** Selects a body by its text; see {@link #bodies()}. */
     public MessageAssert withBody(String text) {
         return narrow(Field.BODY, "", text);
     }
@@ -74,12 +78,12 @@ public final class MessageAssert {
 
     /** Waits for a publication to a topic that matches the filter. The topic needs no subscriber. */
     public MessageAssert wasPublishedTo(String topicFilter) {
-        return await(publication(topicFilter, "to be published"), SOME);
+        return await(publication(topicFilter, "to be published", false), SOME);
     }
 
     /** A count of 0 applies to all selected messages. Within a chain about another topic's message, it could never fail. */
     public MessageAssert wasPublishedTo(String topicFilter, int times) {
-        Step step = publication(topicFilter, "to be published " + times(times));
+        Step step = publication(topicFilter, "to be published " + times(times), true);
         if (times == 0) {
             new MessageAssert(driver, filter, timeout, AssertionChain.EMPTY).await(step, SOME.negate());
             return this;
@@ -100,7 +104,7 @@ public final class MessageAssert {
     /** Waits for this number of acknowledgements among all the selected messages. */
     public MessageAssert wasConsumed(int times) {
         return await(
-                new Step(Subject.OUTCOME, filter, "to be consumed " + times(times), Arrival::consumed),
+                new Step(Subject.OUTCOME, filter, "to be consumed " + times(times), Arrival::consumed, true),
                 count -> count == times);
     }
 
@@ -113,7 +117,7 @@ public final class MessageAssert {
                 chain.hasOutcome() || filter.endpoints().findAny().isPresent();
         Predicate<Arrival> condition =
                 arrival -> arrival.attempts() == times && (endpointIsChosen || !arrival.deadLetter());
-        return await(new Step(Subject.ATTEMPTS, filter, "to be attempted " + times(times), condition), SOME);
+        return await(new Step(Subject.ATTEMPTS, filter, "to be attempted " + times(times), condition, false), SOME);
     }
 
     /** Waits until a message has moved to a dead message queue for this reason. */
@@ -128,17 +132,53 @@ public final class MessageAssert {
                 arrival -> arrival.exceptionClasses().contains(cause.getName()));
     }
 
-    /** Returns the bodies of the selected messages in the order of their publication, without waiting. Assertions do not narrow them. */
+    /**
+     * Returns the bodies of the selected messages in the order of their publication, without waiting. Assertions do not narrow them. Bytes are
+     * read as UTF-8. A map becomes <code>{patient=Anna}</code>, a stream {@code [Anna, 5]}, and an object {@code Result[patient=Anna]}.
+     *
+     * @throws IllegalStateException if a body cannot be read, such as an object whose class the test lacks
+     */
     public List<String> bodies() {
-        return driver.find(filter).stream().map(ObservedMessage::body).toList();
+        return selectedBodies().map(Body::text).toList();
+    }
+
+    /**
+     * As {@link #bodies()}, but returns each body as it was sent: a {@code String}, {@code byte[]}, {@code Map}, {@code List} or object.
+     *
+     * @throws IllegalStateException also if a selected message has another type of body, or none
+     */
+    public <T> List<T> bodies(Class<T> type) {
+        return selectedBodies().map(body -> cast(body, type)).toList();
+    }
+
+    private static <T> T cast(Body body, Class<T> type) {
+        Object value = body.value();
+        if (!type.isInstance(value)) {
+            throw new IllegalStateException("The body " + body.describe() + " is not a " + type.getTypeName() + ". Select only the messages of that type");
+        }
+        return type.cast(value);
+    }
+
+    private Stream<Body> selectedBodies() {
+        return driver.bodies(filter).stream().filter(filter::selects);
+    }
+
+    /** The broker's report cannot show objects. */
+    private String describeObjects(MessageFilter selection) {
+        return driver.find(selection.anywhere().and(Field.BODY_PART, "", "")).stream()
+                .map(ObservedMessage::uncheckedBody)
+                .filter(body -> body != null && body.form() == Body.Form.SERIALIZED)
+                .limit(MAX_OBJECTS)
+                .map(body -> "\nObject " + body.describe())
+                .collect(Collectors.joining());
     }
 
     private MessageAssert awaitOutcome(String expectation, Predicate<Arrival> condition) {
-        return await(new Step(Subject.OUTCOME, filter, expectation, condition), SOME);
+        return await(new Step(Subject.OUTCOME, filter, expectation, condition, false), SOME);
     }
 
-    private Step publication(String topicFilter, String expectation) {
-        return new Step(Subject.PUBLICATION, filter.and(Field.TOPIC, "", topicFilter), expectation, arrival -> true);
+    private Step publication(String topicFilter, String expectation, boolean counts) {
+        return new Step(Subject.PUBLICATION, filter.and(Field.TOPIC, "", topicFilter), expectation, arrival -> true, counts);
     }
 
     private MessageAssert await(Step step, IntPredicate count) {
@@ -150,7 +190,7 @@ public final class MessageAssert {
         });
         if (!passed) {
             throw new AssertionError("Expected " + step.filter() + " " + chain.describe(step) + " within "
-                    + timeout.toMillis() + " ms.\n" + driver.explain(step.filter()));
+                    + timeout.toMillis() + " ms.\n" + driver.explain(step.filter()) + describeObjects(step.filter()));
         }
         return new MessageAssert(driver, filter, timeout, chain.then(step, matches));
     }

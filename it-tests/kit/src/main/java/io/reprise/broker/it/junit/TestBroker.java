@@ -1,5 +1,6 @@
 package io.reprise.broker.it.junit;
 
+import io.reprise.broker.it.junit.driver.Body;
 import io.reprise.broker.it.junit.driver.BrokerDriver;
 import io.reprise.broker.it.junit.driver.DriverCall;
 import io.reprise.broker.it.junit.driver.MessageFilter;
@@ -205,9 +206,9 @@ public final class TestBroker {
         driver.replayFromRestorePoint(queue, name);
     }
 
-    /** Returns the text of a topic's retained message. */
+    /** Returns the text of a topic's retained message; see {@link MessageAssert#bodies()}. */
     public Optional<String> snapshot(String topic) {
-        return Optional.ofNullable(driver.snapshot(topic));
+        return Optional.ofNullable(driver.snapshot(topic)).map(Body::text);
     }
 
     /** Returns the time on the broker's clock. It keeps running and never goes back, so earlier tests may have advanced it. */

@@ -1,5 +1,6 @@
 package io.reprise.broker.it.junit.agent;
 
+import java.util.stream.Stream;
 import io.reprise.broker.it.junit.driver.Polling;
 import io.reprise.broker.model.spi.management.ActivationState;
 import io.reprise.broker.model.spi.management.ActivationView;
@@ -11,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The application's message-driven beans. An embedded broker has none. */
-record Beans(Activations activations) {
+record Beans(Activations activations, IgnoredProperties ignoredProperties) {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration BIND_TIMEOUT = Duration.ofSeconds(30);
 
@@ -34,12 +35,12 @@ record Beans(Activations activations) {
                 .collect(Collectors.toSet());
     }
 
-    /** Names each bean that receives nothing, with the reason. */
+    /** Names each bean that receives nothing, with the reason, and the activation properties that WildFly ignored. */
     List<String> problems() {
-        return activations.list().stream()
+        Stream<String> idle = activations.list().stream()
                 .filter(bean -> bean.state() != ActivationState.RUNNING)
-                .map(bean -> "The bean " + bean.name() + " is not consuming: " + bean.reason())
-                .toList();
+                .map(bean -> "The bean " + bean.name() + " is not consuming: " + bean.reason());
+        return Stream.concat(idle, ignoredProperties.warnings().stream()).toList();
     }
 
     /** Reconnects those of the beans that have paused or lost their endpoint. */

@@ -62,6 +62,7 @@ final class CleanStart {
             atStart = export();
         }
         beforeFirstTest = null;
+        beans.ignoredProperties().clear();
         reset(atStart);
     }
 

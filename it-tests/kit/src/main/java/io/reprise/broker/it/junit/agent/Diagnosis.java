@@ -1,5 +1,6 @@
 package io.reprise.broker.it.junit.agent;
 
+import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.it.junit.driver.MessageFilter;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
@@ -23,7 +24,6 @@ import java.util.stream.Stream;
 record Diagnosis(BrokerSpi broker, TestControl control, Beans beans) {
     private static final int MAX_MESSAGES = 5;
     private static final int MAX_ENDPOINTS = 20;
-    private static final int MAX_BODY_CHARACTERS = 200;
 
     String explain(MessageFilter filter) {
         List<JournalEntry> all = control.journal(Broker.DEFAULT_VPN);
@@ -67,10 +67,8 @@ record Diagnosis(BrokerSpi broker, TestControl control, Beans beans) {
         List<String> lines = new ArrayList<>();
         for (JournalEntry entry : entries.subList(0, Math.min(MAX_MESSAGES, entries.size()))) {
             Message message = entry.message();
-            String body = Matching.text(message);
-            lines.add("Body '"
-                    + (body.length() > MAX_BODY_CHARACTERS ? body.substring(0, MAX_BODY_CHARACTERS) + "…" : body)
-                    + "', properties " + message.properties() + ":");
+            String body = message.bodyKind() == BodyKind.OBJECT ? "An object" : "Body " + Bodies.of(message).describe();
+            lines.add(body + ", properties " + message.properties() + ":");
             lines.add(history(vpnName, entry).indent(2).stripTrailing());
         }
         if (entries.size() > MAX_MESSAGES) {

@@ -23,13 +23,20 @@ public class DriverServlet extends HttpServlet {
     private transient EngineLocator locator;
 
     private transient BrokerDriver driver;
+    private final transient IgnoredProperties ignoredProperties = new IgnoredProperties();
     private byte[] secret;
 
     @Override
     public void init() {
-        driver = new EngineDriver(locator.engine());
+        driver = new EngineDriver(locator.engine(), ignoredProperties);
+        ignoredProperties.listen();
         secret = Objects.requireNonNull(System.getProperty(DriverCall.SECRET), DriverCall.SECRET)
                 .getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public void destroy() {
+        ignoredProperties.close();
     }
 
     @Override

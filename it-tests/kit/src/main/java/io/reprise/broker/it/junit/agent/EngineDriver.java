@@ -1,5 +1,6 @@
 package io.reprise.broker.it.junit.agent;
 
+import io.reprise.broker.it.junit.driver.Body;
 import io.reprise.broker.it.junit.driver.BrokerDriver;
 import io.reprise.broker.it.junit.driver.MessageFilter;
 import io.reprise.broker.it.junit.driver.ObservedMessage;
@@ -68,9 +69,13 @@ public final class EngineDriver implements BrokerDriver {
     private final Diagnosis diagnosis;
 
     public EngineDriver(BrokerSpi broker) {
+        this(broker, new IgnoredProperties());
+    }
+
+    EngineDriver(BrokerSpi broker, IgnoredProperties ignoredProperties) {
         this.broker = broker;
         this.control = TestControl.of(broker);
-        this.beans = new Beans(broker.shared(Activations.class, Activations::new));
+        this.beans = new Beans(broker.shared(Activations.class, Activations::new), ignoredProperties);
         this.restart = new Restart(broker, control, beans);
         this.diagnosis = new Diagnosis(broker, control, beans);
         this.cleanStart = new CleanStart(broker, control, beans, restart);
@@ -307,11 +312,11 @@ public final class EngineDriver implements BrokerDriver {
     }
 
     @Override
-    public @Nullable String snapshot(String topic) {
+    public @Nullable Body snapshot(String topic) {
         return broker.vpn(Broker.DEFAULT_VPN)
                 .live()
                 .snapshot(TopicName.of(topic))
-                .map(retained -> Matching.text(retained.message()))
+                .map(retained -> Bodies.of(retained.message()))
                 .orElse(null);
     }
 
@@ -333,7 +338,14 @@ public final class EngineDriver implements BrokerDriver {
     @Override
     public List<ObservedMessage> find(MessageFilter filter) {
         return Matching.select(control.journal(Broker.DEFAULT_VPN), filter).stream()
-                .map(Matching::observed)
+                .map(entry -> Matching.observed(entry, filter))
+                .toList();
+    }
+
+    @Override
+    public List<Body> bodies(MessageFilter filter) {
+        return Matching.select(control.journal(Broker.DEFAULT_VPN), filter).stream()
+                .map(entry -> Bodies.of(entry.message()))
                 .toList();
     }
 

@@ -1,5 +1,8 @@
 package io.reprise.broker.it.junit.agent;
 
+import io.reprise.broker.it.junit.driver.MessageFilter.Field;
+import io.reprise.broker.it.junit.driver.Body;
+import java.util.Arrays;
 import io.reprise.broker.it.junit.driver.MessageFilter;
 import io.reprise.broker.it.junit.driver.ObservedMessage;
 import io.reprise.broker.model.delivery.DeliveryFailure;
@@ -25,16 +28,34 @@ final class Matching {
         for (MessageFilter.Condition condition : filter.conditions()) {
             entries = apply(condition, entries);
         }
-        return entries.toList();
+        return entries.filter(entry -> mayHaveBody(entry.message(), filter)).toList();
+    }
+
+    private static boolean mayHaveBody(Message message, MessageFilter filter) {
+        if (!filter.hasBodyCondition()) {
+            return true;
+        }
+        if (message.largeBody() != null && (message.bodyKind() == BodyKind.TEXT || message.bodyKind() == BodyKind.BYTES)
+                && filter.values(Field.BODY).anyMatch(text -> MessageText.encode(text).length != message.bodyLength())) {
+            return false;
+        }
+        if (message.largeBody() != null) {
+            return true;
+        }
+        Body body = Bodies.of(message);
+        return body.form() != Body.Form.VALUE || filter.selects(body);
+    }
+
+    /** Returns the body if {@link #select} has not compared it. A large one is read only once, because it can vanish meanwhile. */
+    private static @Nullable Body uncheckedBody(Message message, MessageFilter filter) {
+        Body body = filter.hasBodyCondition() ? Bodies.of(message) : null;
+        return body != null && (body.form() != Body.Form.VALUE || message.largeBody() != null) ? body : null;
     }
 
     private static Stream<JournalEntry> apply(MessageFilter.Condition condition, Stream<JournalEntry> entries) {
         String text = condition.value().toString();
         return switch (condition.field()) {
-            case BODY ->
-                entries.filter(entry ->
-                        hasText(entry.message()) && text(entry.message()).equals(text));
-            case BODY_PART -> entries.filter(entry -> text(entry.message()).contains(text));
+            case BODY, BODY_PART -> entries;
             case CORRELATION_ID ->
                 entries.filter(entry -> text.equals(entry.message().correlationId()));
             case PROPERTY -> entries.filter(entry -> hasProperty(entry.message(), condition.name(), condition.value()));
@@ -76,29 +97,19 @@ final class Matching {
         return new JournalEntry(entry.msgId(), entry.message(), entry.published(), arrivals);
     }
 
-    /** Returns a text or bytes body as UTF-8. Other kinds, and a streamed body, give an empty text. */
-    static String text(Message message) {
-        return hasText(message) ? MessageText.decode(message.body()) : "";
-    }
-
-    private static boolean hasText(Message message) {
-        return (message.bodyKind() == BodyKind.TEXT || message.bodyKind() == BodyKind.BYTES)
-                && message.largeBody() == null;
-    }
-
     /** A direct message's publication has no number, so its content links it to its stored copy. */
     private static String identity(JournalEntry entry) {
         Message message = entry.message();
         return entry.msgId() != 0 && entry.published()
                 ? Long.toString(entry.msgId())
                 : message.messageId() + " " + message.topic() + " "
-                        + text(message).hashCode();
+                        + (message.largeBody() == null ? Arrays.hashCode(message.body()) : 0);
     }
 
-    static ObservedMessage observed(JournalEntry entry) {
+    static ObservedMessage observed(JournalEntry entry, MessageFilter filter) {
         return new ObservedMessage(
                 identity(entry),
-                text(entry.message()),
+                uncheckedBody(entry.message(), filter),
                 entry.arrivals().stream()
                         .map(arrival -> new ObservedMessage.Arrival(
                                 arrival.deadLetter(),

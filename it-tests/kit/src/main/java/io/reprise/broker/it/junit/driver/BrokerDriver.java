@@ -59,7 +59,7 @@ public interface BrokerDriver {
     void finishRecovery(long id, boolean dropSends, int batchSize, Duration timeout);
 
     @Nullable
-    String snapshot(String topic);
+    Body snapshot(String topic);
 
     void failNextCommit();
 
@@ -67,7 +67,11 @@ public interface BrokerDriver {
 
     void restart();
 
+    /** Also returns the messages whose body only the test can compare with the filter. */
     List<ObservedMessage> find(MessageFilter filter);
+
+    /** Returns the bodies of the messages that {@link #find} returns. */
+    List<Body> bodies(MessageFilter filter);
 
     /** Describes the histories of the matching messages and the conditions of their endpoints. */
     String explain(MessageFilter filter);

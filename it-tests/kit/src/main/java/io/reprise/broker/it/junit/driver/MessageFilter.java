@@ -48,9 +48,28 @@ public record MessageFilter(List<Condition> conditions) implements Serializable 
                 .toList());
     }
 
+    public boolean hasBodyCondition() {
+        return values(Field.BODY).findAny().isPresent() || values(Field.BODY_PART).findAny().isPresent();
+    }
+
+    /** @throws Body.UnreadableException if the answer depends on a body that cannot be read */
+    public boolean selects(Body body) {
+        if (!hasBodyCondition()) {
+            return true;
+        }
+        Object value = body.value();
+        String text = BodyText.of(value);
+        return values(Field.BODY).allMatch(whole -> value != null && text.equals(whole))
+                && values(Field.BODY_PART).allMatch(text::contains);
+    }
+
     public Stream<String> endpoints() {
+        return values(Field.ENDPOINT);
+    }
+
+    public Stream<String> values(Field field) {
         return conditions.stream()
-                .filter(condition -> condition.field() == Field.ENDPOINT)
+                .filter(condition -> condition.field() == field)
                 .map(condition -> condition.value().toString());
     }
 

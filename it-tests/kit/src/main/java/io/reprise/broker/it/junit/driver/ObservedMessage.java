@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
  * A message that matched a filter, and what became of it on each endpoint.
  *
  * @param identity the same in each observation of this message
+ * @param uncheckedBody null unless the test must still compare the body with the filter
  */
-public record ObservedMessage(String identity, String body, List<Arrival> arrivals) implements Serializable {
+public record ObservedMessage(String identity, @Nullable Body uncheckedBody, List<Arrival> arrivals) implements Serializable {
 
     /**
      * @param deadLetter whether the message came to this endpoint as a dead letter
