@@ -1,6 +1,5 @@
 package io.reprise.broker.ra.inbound;
 
-import static io.reprise.broker.ra.inbound.ActivationProperty.NOTIFY_LIVE;
 import static io.reprise.broker.ra.inbound.ActivationProperty.*;
 import static io.reprise.broker.ra.inbound.ActivationProperty.CONSUMER_MAX_RATE;
 import static io.reprise.broker.ra.inbound.ActivationProperty.FAILURE_PAUSE_INTERVAL;
@@ -9,6 +8,7 @@ import static io.reprise.broker.ra.inbound.ActivationProperty.MAX_REDELIVERY;
 import static io.reprise.broker.ra.inbound.ActivationProperty.MAX_SEQUENTIAL_DELIVERY_FAILURES;
 import static io.reprise.broker.ra.inbound.ActivationProperty.MAX_UNCONFIRMED_MESSAGES;
 import static io.reprise.broker.ra.inbound.ActivationProperty.MIRROR;
+import static io.reprise.broker.ra.inbound.ActivationProperty.NOTIFY_LIVE;
 import static io.reprise.broker.ra.inbound.ActivationProperty.OUTAGE_EXCEPTIONS;
 import static io.reprise.broker.ra.inbound.ActivationProperty.PREFETCH;
 import static io.reprise.broker.ra.inbound.ActivationProperty.REDELIVERY_DELAY_ENABLED;

@@ -1,8 +1,8 @@
 package io.reprise.broker.ra.inbound;
 
-import io.reprise.broker.ra.live.LiveFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.ra.jms.DeserializationAllowList;
+import io.reprise.broker.ra.live.LiveFlow;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 
 /** A bean with its current flow: what a session needs to pass it a message, also a session of another bean. */

@@ -1,12 +1,12 @@
 package io.reprise.broker.ra.inbound;
 
-import io.reprise.broker.ra.environment.AdapterExecutor;
-import org.jspecify.annotations.Nullable;
-import io.reprise.broker.ra.live.FailedChanges;
-import io.reprise.broker.ra.live.LiveDelivery;
 import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
+import io.reprise.broker.ra.environment.AdapterExecutor;
+import io.reprise.broker.ra.live.FailedChanges;
+import io.reprise.broker.ra.live.LiveDelivery;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Settles the deliveries of a live subscriber (a bean on a topic, without a queue). Nothing is acknowledged, and only a mirror's

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <p>It outlives a flow, because the resume position passes these changes. Thread-safe.
  */
 public final class FailedChanges {
-    private static final ExponentialBackoff DELAYS = ExponentialBackoff.doubling(Duration.ofMillis(100), Duration.ofSeconds(30));
+    private static final ExponentialBackoff DELAYS =
+            ExponentialBackoff.doubling(Duration.ofMillis(100), Duration.ofSeconds(30));
 
     /** Together they take 12.7 s. */
     private static final int DELAYS_BEFORE_ALARM = 7;
@@ -131,6 +132,8 @@ public final class FailedChanges {
 
     /** The topic of {@code LIVE} is the filter, which can also be a subject. */
     private static String key(LiveDelivery change) {
-        return change.type().equals(MirrorSource.LIVE) ? "" : change.message().topic().text();
+        return change.type().equals(MirrorSource.LIVE)
+                ? ""
+                : change.message().topic().text();
     }
 }

@@ -45,8 +45,8 @@ final class MirrorSource implements LiveSource {
     }
 
     private MirrorSubscription subscribe() {
-        MirrorRequest request =
-                MirrorRequest.of(List.of(subscriber.topic()), tracker.lastTaken(), spec.conflation(), subscriber.clientName());
+        MirrorRequest request = MirrorRequest.of(
+                List.of(subscriber.topic()), tracker.lastTaken(), spec.conflation(), subscriber.clientName());
         return subscriber.vpn().live().mirror(request, subscriber.ready());
     }
 
@@ -107,7 +107,8 @@ final class MirrorSource implements LiveSource {
     }
 
     private LiveDelivery delivery(@Nullable MirrorPosition position, String type, LiveMessage message) {
-        LiveDelivery delivery = new LiveDelivery(++lastDeliveryNumber, type, message, failed, 0, null, tracker.track(position));
+        LiveDelivery delivery =
+                new LiveDelivery(++lastDeliveryNumber, type, message, failed, 0, null, tracker.track(position));
         failed.taken(delivery);
         return delivery;
     }

@@ -1,20 +1,19 @@
 package io.reprise.broker.ra.inbound;
 
-import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
-import io.reprise.broker.ra.fake.ObservedBroker;
-import io.reprise.broker.ra.fake.ManualAdapterExecutor;
-import io.reprise.broker.ra.fake.TestContainer;
-import io.reprise.broker.ra.fake.TestTransactions;
-import io.reprise.broker.ra.environment.EngineAccess;
-import io.reprise.broker.ra.environment.AdapterEnvironment;
+import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.management.AlarmView;
 import io.reprise.broker.model.spi.management.Activations;
 import io.reprise.broker.model.spi.management.Alarms;
-import io.reprise.broker.model.management.AlarmView;
-import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.ra.environment.AdapterEnvironment;
+import io.reprise.broker.ra.environment.EngineAccess;
+import io.reprise.broker.ra.fake.ManualAdapterExecutor;
+import io.reprise.broker.ra.fake.ObservedBroker;
+import io.reprise.broker.ra.fake.TestContainer;
+import io.reprise.broker.ra.fake.TestTransactions;
 import io.reprise.broker.ra.live.MirroredPrices;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -24,6 +23,7 @@ import jakarta.transaction.SystemException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +60,8 @@ class MirrorBeanTest {
 
     private void onMessage(Message message) {
         try {
-            String subject = ((Topic) message.getJMSDestination()).getTopicName().substring("prices/".length());
+            String subject =
+                    ((Topic) message.getJMSDestination()).getTopicName().substring("prices/".length());
             String type = message.getStringProperty("JMS_Reprise_MessageType");
             attempts.add(type + " " + subject);
             if (!fails.test(type + " " + subject)) {
@@ -95,11 +96,14 @@ class MirrorBeanTest {
     }
 
     private void runUntil(Runnable assertion) {
-        await().pollInSameThread().pollInterval(Duration.ofMillis(1)).atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
-            executor.elapseDelays();
-            executor.runAll();
-            assertion.run();
-        });
+        await().pollInSameThread()
+                .pollInterval(Duration.ofMillis(1))
+                .atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> {
+                    executor.elapseDelays();
+                    executor.runAll();
+                    assertion.run();
+                });
     }
 
     private void awaitTable(Map<String, String> expected) {
@@ -114,7 +118,8 @@ class MirrorBeanTest {
     private List<String> alarms() {
         broker.shared(Activations.class, Activations::new).list();
         return broker.shared(Alarms.class, Alarms::new).list().stream()
-                .filter(alarm -> alarm.code() == AlarmCode.ACTIVATION_UNBOUND && alarm.cleared().isEmpty())
+                .filter(alarm -> alarm.code() == AlarmCode.ACTIVATION_UNBOUND
+                        && alarm.cleared().isEmpty())
                 .map(AlarmView::detail)
                 .toList();
     }

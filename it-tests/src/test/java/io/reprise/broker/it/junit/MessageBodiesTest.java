@@ -107,7 +107,8 @@ class MessageBodiesTest extends KitFixture {
     @Test
     void searchesAStreamedBody() throws JMSException {
         BytesMessage scan = context.createBytesMessage();
-        scan.setObjectProperty("JMS_AMQ_InputStream", new ByteArrayInputStream(("x".repeat(3_000_000) + "Anna").getBytes(UTF_8)));
+        scan.setObjectProperty(
+                "JMS_AMQ_InputStream", new ByteArrayInputStream(("x".repeat(3_000_000) + "Anna").getBytes(UTF_8)));
         context.createProducer().send(orders, scan);
 
         now().withBodyContaining("Anna").isQueued();
@@ -121,7 +122,9 @@ class MessageBodiesTest extends KitFixture {
 
         publish("map");
 
-        assertThat(now().withBodyContaining("{").bodies(Map.class)).containsExactly(Map.of("patient", "Anna", "value", 42));
-        assertThatThrownBy(() -> now().bodies(Result.class)).hasMessageContaining("'{patient=Anna, value=42}' is not a");
+        assertThat(now().withBodyContaining("{").bodies(Map.class))
+                .containsExactly(Map.of("patient", "Anna", "value", 42));
+        assertThatThrownBy(() -> now().bodies(Result.class))
+                .hasMessageContaining("'{patient=Anna, value=42}' is not a");
     }
 }

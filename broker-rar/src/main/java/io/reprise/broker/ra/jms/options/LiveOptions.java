@@ -59,9 +59,9 @@ record LiveOptions(String address, Map<String, String> options) {
             throw invalidOption(address, HISTORY + " with " + EPOCH, "one of them");
         }
         LiveSubscriptionSpec withoutPosition = LiveSubscriptionSpec.of(history, snapshot, conflation);
-        return Optional.of(
-                position.map(after -> new LiveSubscriptionSpec(new LiveStart.AfterPosition(after), conflation, false, false))
-                        .orElse(withoutPosition));
+        return Optional.of(position.map(
+                        after -> new LiveSubscriptionSpec(new LiveStart.AfterPosition(after), conflation, false, false))
+                .orElse(withoutPosition));
     }
 
     private Duration conflation() {

@@ -35,7 +35,8 @@ record AssertionChain(List<Passed> passed) {
     record Match(String message, int arrival) {}
 
     /** @param counts whether it asserts a number of messages, which an unreadable body would make a guess */
-    record Step(Subject subject, MessageFilter filter, String expectation, Predicate<Arrival> condition, boolean counts) {
+    record Step(
+            Subject subject, MessageFilter filter, String expectation, Predicate<Arrival> condition, boolean counts) {
         Stream<Match> matches(BrokerDriver driver) {
             return driver.find(filter).stream()
                     .filter(message -> indexes(message).findAny().isPresent() && hasBody(message))
@@ -47,7 +48,10 @@ record AssertionChain(List<Passed> passed) {
                 return message.uncheckedBody() == null || filter.selects(message.uncheckedBody());
             } catch (Body.UnreadableException e) {
                 if (counts) {
-                    throw new IllegalStateException("Cannot tell whether to count a message as " + filter + ". " + e.getMessage() + ". Select by a property, a topic or a queue instead", e);
+                    throw new IllegalStateException(
+                            "Cannot tell whether to count a message as " + filter + ". " + e.getMessage()
+                                    + ". Select by a property, a topic or a queue instead",
+                            e);
                 }
                 return false;
             }

@@ -1,6 +1,5 @@
 package io.reprise.broker.it.junit;
 
-import java.util.function.Predicate;
 import io.reprise.broker.it.junit.driver.DriverCall;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.XAConnectionFactory;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;

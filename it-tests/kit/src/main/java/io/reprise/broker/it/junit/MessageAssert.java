@@ -1,11 +1,9 @@
 package io.reprise.broker.it.junit;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import io.reprise.broker.it.junit.driver.Body;
 import io.reprise.broker.it.junit.AssertionChain.Match;
 import io.reprise.broker.it.junit.AssertionChain.Step;
 import io.reprise.broker.it.junit.AssertionChain.Subject;
+import io.reprise.broker.it.junit.driver.Body;
 import io.reprise.broker.it.junit.driver.BrokerDriver;
 import io.reprise.broker.it.junit.driver.MessageFilter;
 import io.reprise.broker.it.junit.driver.MessageFilter.Field;
@@ -18,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Assertions on the committed messages of the current test. The {@code with…} methods and {@link #on} narrow the messages, and the
@@ -154,7 +154,8 @@ public final class MessageAssert {
     private static <T> T cast(Body body, Class<T> type) {
         Object value = body.value();
         if (!type.isInstance(value)) {
-            throw new IllegalStateException("The body " + body.describe() + " is not a " + type.getTypeName() + ". Select only the messages of that type");
+            throw new IllegalStateException("The body " + body.describe() + " is not a " + type.getTypeName()
+                    + ". Select only the messages of that type");
         }
         return type.cast(value);
     }
@@ -178,7 +179,8 @@ public final class MessageAssert {
     }
 
     private Step publication(String topicFilter, String expectation, boolean counts) {
-        return new Step(Subject.PUBLICATION, filter.and(Field.TOPIC, "", topicFilter), expectation, arrival -> true, counts);
+        return new Step(
+                Subject.PUBLICATION, filter.and(Field.TOPIC, "", topicFilter), expectation, arrival -> true, counts);
     }
 
     private MessageAssert await(Step step, IntPredicate count) {

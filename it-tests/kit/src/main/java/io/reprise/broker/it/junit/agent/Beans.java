@@ -1,6 +1,5 @@
 package io.reprise.broker.it.junit.agent;
 
-import java.util.stream.Stream;
 import io.reprise.broker.it.junit.driver.Polling;
 import io.reprise.broker.model.spi.management.ActivationState;
 import io.reprise.broker.model.spi.management.ActivationView;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The application's message-driven beans. An embedded broker has none. */
 record Beans(Activations activations, IgnoredProperties ignoredProperties) {

@@ -27,7 +27,9 @@ final class Bodies {
         }
         LargeBody large = message.largeBody();
         try {
-            return decode(message.bodyKind(), large == null ? message.body() : large.open().readAllBytes());
+            return decode(
+                    message.bodyKind(),
+                    large == null ? message.body() : large.open().readAllBytes());
         } catch (IOException | BrokerException e) {
             return unreadable("a large body can be read only while its message is stored. " + e.getMessage());
         } catch (MalformedWireException e) {

@@ -1,6 +1,5 @@
 package io.reprise.broker.it.junit.agent;
 
-import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.it.junit.driver.MessageFilter;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
@@ -9,6 +8,7 @@ import io.reprise.broker.model.history.MessageHistoryQuery;
 import io.reprise.broker.model.management.EndpointHealth;
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.VpnEndpoints;
+import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.testing.JournalEntry;
@@ -67,7 +67,9 @@ record Diagnosis(BrokerSpi broker, TestControl control, Beans beans) {
         List<String> lines = new ArrayList<>();
         for (JournalEntry entry : entries.subList(0, Math.min(MAX_MESSAGES, entries.size()))) {
             Message message = entry.message();
-            String body = message.bodyKind() == BodyKind.OBJECT ? "An object" : "Body " + Bodies.of(message).describe();
+            String body = message.bodyKind() == BodyKind.OBJECT
+                    ? "An object"
+                    : "Body " + Bodies.of(message).describe();
             lines.add(body + ", properties " + message.properties() + ":");
             lines.add(history(vpnName, entry).indent(2).stripTrailing());
         }

@@ -1,9 +1,8 @@
 package io.reprise.broker.it.junit.agent;
 
-import io.reprise.broker.it.junit.driver.MessageFilter.Field;
 import io.reprise.broker.it.junit.driver.Body;
-import java.util.Arrays;
 import io.reprise.broker.it.junit.driver.MessageFilter;
+import io.reprise.broker.it.junit.driver.MessageFilter.Field;
 import io.reprise.broker.it.junit.driver.ObservedMessage;
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.message.BodyKind;
@@ -14,6 +13,7 @@ import io.reprise.broker.model.spi.testing.JournalEntry;
 import io.reprise.broker.model.spi.testing.JournalEntry.Arrival;
 import io.reprise.broker.model.spi.testing.JournalEntry.Outcome;
 import io.reprise.broker.model.topic.TopicFilter;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -35,8 +35,10 @@ final class Matching {
         if (!filter.hasBodyCondition()) {
             return true;
         }
-        if (message.largeBody() != null && (message.bodyKind() == BodyKind.TEXT || message.bodyKind() == BodyKind.BYTES)
-                && filter.values(Field.BODY).anyMatch(text -> MessageText.encode(text).length != message.bodyLength())) {
+        if (message.largeBody() != null
+                && (message.bodyKind() == BodyKind.TEXT || message.bodyKind() == BodyKind.BYTES)
+                && filter.values(Field.BODY)
+                        .anyMatch(text -> MessageText.encode(text).length != message.bodyLength())) {
             return false;
         }
         if (message.largeBody() != null) {

@@ -69,7 +69,8 @@ public record Body(Form form, @Nullable Serializable content) implements Seriali
         @Override
         protected Class<?> resolveClass(ObjectStreamClass type) throws IOException, ClassNotFoundException {
             try {
-                return Class.forName(type.getName(), false, Thread.currentThread().getContextClassLoader());
+                return Class.forName(
+                        type.getName(), false, Thread.currentThread().getContextClassLoader());
             } catch (ClassNotFoundException elsewhere) {
                 return super.resolveClass(type);
             }

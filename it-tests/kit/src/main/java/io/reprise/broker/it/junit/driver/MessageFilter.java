@@ -49,7 +49,8 @@ public record MessageFilter(List<Condition> conditions) implements Serializable 
     }
 
     public boolean hasBodyCondition() {
-        return values(Field.BODY).findAny().isPresent() || values(Field.BODY_PART).findAny().isPresent();
+        return values(Field.BODY).findAny().isPresent()
+                || values(Field.BODY_PART).findAny().isPresent();
     }
 
     /** @throws Body.UnreadableException if the answer depends on a body that cannot be read */

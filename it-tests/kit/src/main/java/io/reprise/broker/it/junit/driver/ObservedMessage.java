@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param identity the same in each observation of this message
  * @param uncheckedBody null unless the test must still compare the body with the filter
  */
-public record ObservedMessage(String identity, @Nullable Body uncheckedBody, List<Arrival> arrivals) implements Serializable {
+public record ObservedMessage(String identity, @Nullable Body uncheckedBody, List<Arrival> arrivals)
+        implements Serializable {
 
     /**
      * @param deadLetter whether the message came to this endpoint as a dead letter
