@@ -195,6 +195,23 @@ class PooledFactoriesIT {
     }
 
     @Test
+    void sessionThatOutlivedATransactionJoinsAnotherFactorysBranchAndLeavesIt() throws Exception {
+        try (JMSContext context = factory(OWN).createContext()) {
+            for (boolean commit : List.of(true, false, true)) {
+                transaction.begin();
+                try (JMSContext first = factory("java:/jms/RepriseJmsXA").createContext()) {
+                    send(first, "first");
+                }
+                send(context, "second");
+                end(commit);
+                send(context, "outside");
+            }
+        }
+
+        assertThat(drain()).containsExactly("first", "second", "outside", "outside", "first", "second", "outside");
+    }
+
+    @Test
     void sessionThatOutlivedATransactionSendsNothingInOneThatCannotCommit() throws Exception {
         try (JMSContext context = factory(OWN).createContext()) {
             transaction.begin();
