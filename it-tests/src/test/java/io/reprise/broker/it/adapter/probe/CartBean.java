@@ -2,13 +2,13 @@ package io.reprise.broker.it.adapter.probe;
 
 import jakarta.ejb.ActivationConfigProperty;
 import jakarta.ejb.MessageDriven;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
-import javax.naming.InitialContext;
-import javax.naming.NamingException;
 
-/** The message "bad" looks up a stateful helper that cannot be created. */
+/** The message "bad" asks CDI for a stateful helper that cannot be created. */
 @MessageDriven(
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destination", propertyValue = "carts"),
@@ -17,14 +17,17 @@ import javax.naming.NamingException;
             @ActivationConfigProperty(propertyName = "maxRedelivery", propertyValue = "2")
         })
 public class CartBean implements MessageListener {
+    @Inject
+    @SuppressWarnings("NullAway.Init")
+    private Instance<BrokenCart> carts;
+
     @Override
-    @SuppressWarnings("BanJNDI") // the name is a constant
     public void onMessage(Message message) {
         try {
             if (message.getBody(String.class).equals("bad")) {
-                InitialContext.doLookup("java:module/BrokenCart");
+                carts.destroy(carts.get());
             }
-        } catch (JMSException | NamingException e) {
+        } catch (JMSException e) {
             throw new IllegalStateException(e);
         }
     }
