@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.jms;
 
+import io.reprise.broker.ra.jms.message.GivenDestinations;
 import io.reprise.broker.ra.jms.message.NonStandardProperties;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSProducer;
@@ -69,7 +70,11 @@ public class RepriseProducer extends JmsProducer {
 
     @Override
     public JMSProducer send(Destination destination, Message body) {
-        return sending(() -> super.send(destination, body));
+        JMSProducer producer = sending(() -> super.send(destination, body));
+        if (replyTo != null) {
+            GivenDestinations.keepReplyTo(body, replyTo);
+        }
+        return producer;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.reprise.broker.ra.jms;
 
 import io.reprise.broker.ra.jms.message.ArtemisObjects;
 import io.reprise.broker.ra.jms.message.ForeignStreams;
+import io.reprise.broker.ra.jms.message.GivenDestinations;
 import io.reprise.broker.ra.jms.session.AsyncSends;
 import io.reprise.broker.ra.server.UsedResources;
 import jakarta.jms.CompletionListener;
@@ -9,6 +10,7 @@ import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.qpid.jms.JmsDestination;
@@ -58,6 +60,8 @@ abstract class SendingSession extends JmsSession {
         guardBridge(message);
         UsedResources.recordSend(provider.vpn().name());
         JmsDestination target = resolve(destination, true);
+        GivenDestinations.sendingTo(
+                message, Objects.requireNonNullElse(producer.getDestination(), destination), target);
         ensureReplyQueue(message);
         if (target instanceof RepriseTemporaryTopic topic) {
             topic.requireExisting();
@@ -100,7 +104,9 @@ abstract class SendingSession extends JmsSession {
 
     /** Creates a declared reply queue now: the responder gets only its name, and may reply at once. */
     private void ensureReplyQueue(@Nullable Message message) throws JMSException {
-        Destination replyTo = message == null ? null : message.getJMSReplyTo();
+        Destination replyTo = message instanceof JmsMessage own
+                ? own.getFacade().getReplyTo()
+                : message == null ? null : message.getJMSReplyTo();
         if (replyTo != null && Destinations.isDeclared(replyTo)) {
             resolve(replyTo, false);
         }

@@ -23,6 +23,7 @@ import jakarta.jms.Topic;
 import jakarta.jms.TopicPublisher;
 import jakarta.jms.TopicSubscriber;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,6 +80,43 @@ final class DeclaredDestinationTest extends ClientFixture {
         try (JMSContext context = factory.createContext()) {
             assertThat(context.createProducer().setJMSReplyTo(invoices).getJMSReplyTo())
                     .isSameAs(invoices);
+        }
+    }
+
+    @Test
+    void aSendersMessageReturnsTheObjectsThatItWasGiven() throws JMSException {
+        for (Message message : List.of(
+                session.createMessage(),
+                session.createTextMessage(),
+                session.createMapMessage(),
+                session.createBytesMessage(),
+                session.createStreamMessage(),
+                session.createObjectMessage())) {
+            message.setJMSReplyTo(news);
+            message.setJMSDestination(news);
+            assertThat(message.getJMSReplyTo()).isSameAs(news);
+            assertThat(message.getJMSDestination()).isSameAs(news);
+
+            session.createProducer(invoices).send(message);
+            assertThat(message.getJMSDestination()).isSameAs(invoices);
+            assertThat(message.getJMSReplyTo()).isSameAs(news);
+
+            message.setJMSReplyTo(null);
+            session.createProducer(null).send(orders, message);
+            assertThat(message.getJMSDestination()).isSameAs(orders);
+            assertThat(message.getJMSReplyTo()).isNull();
+        }
+    }
+
+    @Test
+    void aMessageReturnsTheObjectsThatItsSimplifiedProducerWasGiven() throws JMSException {
+        try (JMSContext context = factory.createContext()) {
+            Message message = context.createMessage();
+
+            context.createProducer().setJMSReplyTo(news).send(invoices, message);
+
+            assertThat(message.getJMSDestination()).isSameAs(invoices);
+            assertThat(message.getJMSReplyTo()).isSameAs(news);
         }
     }
 

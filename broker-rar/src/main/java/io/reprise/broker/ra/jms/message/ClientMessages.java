@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.jms.message;
 
+import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageFormatException;
 import jakarta.jms.MessageNotWriteableException;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Those two also have the {@link StreamProperties}, and all have {@link NonStandardProperties}.
  *   <li>{@code isBodyAssignableTo} returns false for an object that cannot be deserialized.
  *   <li>Artemis's client gets an object's bytes; see {@link ArtemisObjects}.
+ *   <li>A sender reads back its own destination objects; see {@link GivenDestinations}.
  * </ul>
  *
  * <p>The classes are public so that frameworks can call them by reflection.
@@ -64,6 +66,28 @@ final class ClientMessages {
         public String getStringProperty(String name) throws JMSException {
             return NonStandardProperties.getString(this, name);
         }
+
+        @Override
+        public void setJMSDestination(@Nullable Destination destination) throws JMSException {
+            super.setJMSDestination(destination);
+            GivenDestinations.keepDestination(this, destination);
+        }
+
+        @Override
+        public @Nullable Destination getJMSDestination() {
+            return GivenDestinations.destination(this);
+        }
+
+        @Override
+        public void setJMSReplyTo(@Nullable Destination destination) throws JMSException {
+            super.setJMSReplyTo(destination);
+            GivenDestinations.keepReplyTo(this, destination);
+        }
+
+        @Override
+        public @Nullable Destination getJMSReplyTo() {
+            return GivenDestinations.replyTo(this);
+        }
     }
 
     public static final class OfText extends JmsTextMessage {
@@ -94,6 +118,28 @@ final class ClientMessages {
         public String getStringProperty(String name) throws JMSException {
             return NonStandardProperties.getString(this, name);
         }
+
+        @Override
+        public void setJMSDestination(@Nullable Destination destination) throws JMSException {
+            super.setJMSDestination(destination);
+            GivenDestinations.keepDestination(this, destination);
+        }
+
+        @Override
+        public @Nullable Destination getJMSDestination() {
+            return GivenDestinations.destination(this);
+        }
+
+        @Override
+        public void setJMSReplyTo(@Nullable Destination destination) throws JMSException {
+            super.setJMSReplyTo(destination);
+            GivenDestinations.keepReplyTo(this, destination);
+        }
+
+        @Override
+        public @Nullable Destination getJMSReplyTo() {
+            return GivenDestinations.replyTo(this);
+        }
     }
 
     public static final class OfMap extends JmsMapMessage {
@@ -123,6 +169,28 @@ final class ClientMessages {
         @Override
         public String getStringProperty(String name) throws JMSException {
             return NonStandardProperties.getString(this, name);
+        }
+
+        @Override
+        public void setJMSDestination(@Nullable Destination destination) throws JMSException {
+            super.setJMSDestination(destination);
+            GivenDestinations.keepDestination(this, destination);
+        }
+
+        @Override
+        public @Nullable Destination getJMSDestination() {
+            return GivenDestinations.destination(this);
+        }
+
+        @Override
+        public void setJMSReplyTo(@Nullable Destination destination) throws JMSException {
+            super.setJMSReplyTo(destination);
+            GivenDestinations.keepReplyTo(this, destination);
+        }
+
+        @Override
+        public @Nullable Destination getJMSReplyTo() {
+            return GivenDestinations.replyTo(this);
         }
     }
 
@@ -155,6 +223,28 @@ final class ClientMessages {
         @Override
         public String getStringProperty(String name) throws JMSException {
             return NonStandardProperties.getString(this, name);
+        }
+
+        @Override
+        public void setJMSDestination(@Nullable Destination destination) throws JMSException {
+            super.setJMSDestination(destination);
+            GivenDestinations.keepDestination(this, destination);
+        }
+
+        @Override
+        public @Nullable Destination getJMSDestination() {
+            return GivenDestinations.destination(this);
+        }
+
+        @Override
+        public void setJMSReplyTo(@Nullable Destination destination) throws JMSException {
+            super.setJMSReplyTo(destination);
+            GivenDestinations.keepReplyTo(this, destination);
+        }
+
+        @Override
+        public @Nullable Destination getJMSReplyTo() {
+            return GivenDestinations.replyTo(this);
         }
 
         @Override
@@ -211,6 +301,28 @@ final class ClientMessages {
         }
 
         @Override
+        public void setJMSDestination(@Nullable Destination destination) throws JMSException {
+            super.setJMSDestination(destination);
+            GivenDestinations.keepDestination(this, destination);
+        }
+
+        @Override
+        public @Nullable Destination getJMSDestination() {
+            return GivenDestinations.destination(this);
+        }
+
+        @Override
+        public void setJMSReplyTo(@Nullable Destination destination) throws JMSException {
+            super.setJMSReplyTo(destination);
+            GivenDestinations.keepReplyTo(this, destination);
+        }
+
+        @Override
+        public @Nullable Destination getJMSReplyTo() {
+            return GivenDestinations.replyTo(this);
+        }
+
+        @Override
         public void onSend(long ttlMillis) throws JMSException {
             boolean writable = resetBySend || !isReadOnlyBody();
             super.onSend(ttlMillis);
@@ -261,6 +373,28 @@ final class ClientMessages {
         @Override
         public String getStringProperty(String name) throws JMSException {
             return NonStandardProperties.getString(this, name);
+        }
+
+        @Override
+        public void setJMSDestination(@Nullable Destination destination) throws JMSException {
+            super.setJMSDestination(destination);
+            GivenDestinations.keepDestination(this, destination);
+        }
+
+        @Override
+        public @Nullable Destination getJMSDestination() {
+            return GivenDestinations.destination(this);
+        }
+
+        @Override
+        public void setJMSReplyTo(@Nullable Destination destination) throws JMSException {
+            super.setJMSReplyTo(destination);
+            GivenDestinations.keepReplyTo(this, destination);
+        }
+
+        @Override
+        public @Nullable Destination getJMSReplyTo() {
+            return GivenDestinations.replyTo(this);
         }
 
         @Override

@@ -36,6 +36,8 @@ final class MessageHeaders {
 
     int deliveryCount = 1;
     boolean redelivered;
+    GivenDestinations.@Nullable Given givenDestination;
+    GivenDestinations.@Nullable Given givenReplyTo;
     private @Nullable TopicName destinationTopic;
     private @Nullable JmsDestination destination;
     private @Nullable TopicName replyToTopic;

@@ -132,6 +132,12 @@ final class PropertyScenarios extends Scenarios {
         observe(
                 "declared queue equals the destination",
                 () -> work.equals(sendWith(message -> {}).getJMSDestination()));
+        observe("declared queue equals the headers of the sent message", () -> {
+            Message sent = context.createTextMessage("m");
+            sent.setJMSReplyTo(requests);
+            roundTrip(sent);
+            return work.equals(sent.getJMSDestination()) && requests.equals(sent.getJMSReplyTo());
+        });
         observe(
                 "name of the destination",
                 () -> ((Queue) sendWith(message -> {}).getJMSDestination()).getQueueName());

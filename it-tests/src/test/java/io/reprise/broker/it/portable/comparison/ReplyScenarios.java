@@ -67,7 +67,8 @@ final class ReplyScenarios extends Scenarios {
 
     private String respond(JMSContext responder, Requester requester) throws Exception {
         String outcome = attempt(() -> ResponderBean.reply(responder, requester.request()));
-        // Artemis does not wait for a transacted send, so the deletion could overtake it. This call follows it on the same session, and waits.
+        // Artemis does not wait for a transacted send, so the deletion could overtake it. This call follows it on the
+        // same session, and waits.
         responder.createBrowser(work).close();
         requester.afterSend().run();
         responder.createProducer().send(work, "work");
