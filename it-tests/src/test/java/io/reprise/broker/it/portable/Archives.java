@@ -85,8 +85,12 @@ public final class Archives {
         return war("spring", SpringServlet.class).addAsLibraries(SpringLibraries.files());
     }
 
-    static WebArchive ownFactory() {
+    public static WebArchive ownFactory() {
         return war("factory", OwnFactoryServlet.class, ParcelBean.class);
+    }
+
+    public static WebArchive plainFactories() {
+        return war("plain", PlainFactoryServlet.class);
     }
 
     static WebArchive ownFactoryOnReprise() {

@@ -193,6 +193,26 @@ class SetupScriptIT {
         assertThat(server.configuration()).containsExactlyInAnyOrderElementsOf(original);
     }
 
+    /** The application with an in-VM factory is deployed later, so its alarm shows that the broker has seen both. */
+    @Test
+    void aPlainFactoryDefinitionAndAReferenceSendToRepriseWithoutAnAlarm() throws Exception {
+        installation.offline("reprise-setup.cli").assertSuccess();
+        installation.addUser();
+        server.start(installation.databasePassword());
+        manage(management -> management.deploy(BrokerEar.file()));
+        Installation.client().awaitReady(Duration.ofMinutes(2));
+        manage(management -> management.deploy(Archives.plainFactories()));
+        manage(management -> management.deploy(Archives.ownFactory()));
+
+        new ApplicationClient("/plain/send").run("greetings");
+
+        assertThat(Installation.client().depth("Postcards")).isEqualTo(2);
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(Installation.client().alarms("destination-split"))
+                        .anyMatch(detail -> detail.contains("factory.war")));
+        assertThat(Installation.client().alarms("destination-split")).noneMatch(detail -> detail.contains("plain.war"));
+    }
+
     @Test
     void ownAcceptorsAndFactoriesThatCannotBeRedirectedStayOnArtemis() throws Exception {
         List<String> kept = List.of(
