@@ -28,7 +28,7 @@ final class HeapAlarm {
 
     private static String describeNeed(BacklogMemory memory) {
         long limitMib = 2 * memory.keptBytes() / MIB + 1;
-        return "Twice as many messages need -Xmx" + (BacklogMemory.heapFor(limitMib * MIB) / MIB + 1) + "m"
+        return "Twice as many messages need at least -Xmx" + (BacklogMemory.heapFor(limitMib * MIB) / MIB + 1) + "m"
                 + (memory.isConfigured() ? " and " + EngineKeys.BACKLOG_MEMORY.name() + "=" + limitMib : "");
     }
 }

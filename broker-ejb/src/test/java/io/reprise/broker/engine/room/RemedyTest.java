@@ -214,7 +214,7 @@ class RemedyTest extends RoomFixture {
     void theHeapThatTheAlarmGivesHoldsTwiceAsMuch() {
         flood(grouped(), 100);
 
-        Matcher need = Pattern.compile("-Xmx(\\d+)m and reprise.engine.backlogMemory=(\\d+)")
+        Matcher need = Pattern.compile("at least -Xmx(\\d+)m and reprise.engine.backlogMemory=(\\d+)")
                 .matcher(alarm(AlarmCode.HEAP_FILLING));
 
         assertThat(need.find()).isTrue();
