@@ -81,6 +81,8 @@ abstract class ReleasedDataTest {
                     statement.execute(sql);
                 }
             }
+            // The dumps keep message histories for a week, and are older than that.
+            statement.execute("UPDATE vpn SET settings = JSON_REPLACE(settings, '$.msgHistoryExpireTime', 315360000)");
         } catch (SQLException failure) {
             throw new IllegalStateException("The dump cannot be loaded", failure);
         }
