@@ -54,7 +54,10 @@ public final class BeanAdvice {
     }
 
     private void check(String vpn, Report report) {
-        beans().stream().filter(bean -> bean.isIn(vpn)).forEach(bean -> checkFactory(bean, report));
+        beans().stream().filter(bean -> bean.isIn(vpn)).forEach(bean -> {
+            checkFactory(bean, report);
+            checkLiveTopic(bean, report);
+        });
         for (BeanProfile bean : beansWithRedelivery(vpn)) {
             checkOutages(bean, report);
             bean.waiting().ifPresent(waiting -> checkWaiting(bean, waiting, report));
@@ -91,6 +94,19 @@ public final class BeanAdvice {
                     bean.className(),
                     "It receives from VPN '" + vpn + "', but has sent to VPN 'default'. Its own VPN's factory is "
                             + VpnFactoryNames.of(vpn) + ".");
+        }
+    }
+
+    /** This is no alarm, because the topic may just be quiet. A direct message leaves no trace that would show which name the senders use. */
+    private static void checkLiveTopic(BeanProfile bean, Report report) {
+        if (!bean.hasReceived() && DestinationResolver.isAmbiguousLiveTopic(bean.destination())) {
+            String whole = bean.destination().topic().text();
+            report.add(
+                    AdviceCode.AMBIGUOUS_TOPIC,
+                    bean.className(),
+                    "It has received nothing from the topic '" + whole + "', a name that is not bound in JNDI."
+                            + " If the senders use the topic '" + DestinationResolver.lastPart(whole)
+                            + "', write that.");
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  * @param usedResources those that its transactions have used so far
  * @param unknownExceptions the outage and reject exceptions that it cannot load
  * @param waiting present if it has lately spent most of its time waiting for commits
+ * @param hasReceived whether it has had a message since its activation
  */
 record BeanProfile(
         String activation,
@@ -22,7 +23,8 @@ record BeanProfile(
         String sharedResource,
         UsedResources usedResources,
         List<String> unknownExceptions,
-        Optional<CommitTimes.Waiting> waiting) {
+        Optional<CommitTimes.Waiting> waiting,
+        boolean hasReceived) {
     String className() {
         return activation.replaceFirst("#\\d+$", "");
     }

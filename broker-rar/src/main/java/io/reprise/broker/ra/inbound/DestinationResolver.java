@@ -105,6 +105,15 @@ public final class DestinationResolver {
         wholeNames.add(name);
     }
 
+    /** Whether a live subscriber's topic is an unbound name that is taken whole, although it may be a JNDI name. */
+    static boolean isAmbiguousLiveTopic(ResolvedDestination destination) {
+        if (destination.source() != Source.LIVE || !destination.guessed()) {
+            return false;
+        }
+        String topic = destination.topic().text();
+        return topic.contains("/") && !WILDCARD.matcher(topic).find();
+    }
+
     static String lastPart(String name) {
         return name.substring(name.lastIndexOf('/') + 1);
     }

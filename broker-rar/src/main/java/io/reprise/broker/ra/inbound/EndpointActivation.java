@@ -202,7 +202,8 @@ public final class EndpointActivation implements Activation, ManagedActivation {
                         .orElse(""),
                 calls.usedResources(),
                 presenters.unknownToBean(settings.pause().namedExceptions()),
-                presenters.commitTimes().mostlyWaiting());
+                presenters.commitTimes().mostlyWaiting(),
+                counters.delivered() + counters.failed() > 0);
     }
 
     /** Returns how the bean writes a durable subscription; empty unless it has that name, topic and selector. */

@@ -19,12 +19,19 @@ final class ShortenedNames {
             return DestinationResolver.lastPart(written);
         }
 
-        /** Two beans may share a dead message queue, because each dead letter records its source. */
+        /** A leading slash is only another spelling. */
         private boolean collidesWith(Name other) {
-            return vpn.equals(other.vpn)
-                    && used().equals(other.used())
-                    && !written.equals(other.written)
-                    && (property != ActivationProperty.DLQ_JNDI_NAME || other.property != property);
+            return vpn.equals(other.vpn) && used().equals(other.used()) && !relative().equals(other.relative());
+        }
+
+        private String relative() {
+            return written.startsWith("/") ? written.substring(1) : written;
+        }
+
+        /** Other beans may share or read a dead message queue under any name, but a bean must not get its own dead letters. */
+        private boolean isComparedWith(Name other) {
+            return bean.equals(other.bean)
+                    || (property == ActivationProperty.DESTINATION && other.property == property);
         }
 
         String describe() {
@@ -57,6 +64,7 @@ final class ShortenedNames {
         for (Name name : queues) {
             Optional<Name> first = queuesInUse.values().stream()
                     .flatMap(List::stream)
+                    .filter(name::isComparedWith)
                     .filter(name::collidesWith)
                     .findFirst();
             if (first.isPresent()) {

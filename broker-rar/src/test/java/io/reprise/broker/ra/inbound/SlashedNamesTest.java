@@ -164,16 +164,35 @@ class SlashedNamesTest {
     }
 
     @Test
-    void twoNamesMayShareADeadMessageQueueThatNoThirdNameConsumes() throws Exception {
-        vpn.put("dead", "letter");
-        deploy("destination=a autoCreate=true dLQJNDIName=a/dead");
-        deploy("destination=b autoCreate=true dLQJNDIName=b/dead");
+    void aLeadingSlashDoesNotMakeAnotherName() throws Exception {
+        vpn.createQueue("orders").set("accessType", "non-exclusive");
+        deploy("destination=shop/orders messageSelector=region='eu'");
+        vpn.put("orders", "order");
 
-        assertThat(deploy("destination=c/dead")).isEmpty();
+        assertThat(deploy("destination=/shop/orders")).containsExactly("order");
+        assertThat(alarms(AlarmCode.ACTIVATION_INVALID)).isEmpty();
+    }
+
+    @Test
+    void beansMayShareAndReadADeadMessageQueueUnderDifferentNames() throws Exception {
+        vpn.put("dead", "letter");
+        vpn.put("b", "order");
+        deploy("destination=a autoCreate=true dLQJNDIName=a/dead");
+
+        assertThat(deploy("destination=c/dead")).containsExactly("letter");
+        assertThat(deploy("destination=b dLQJNDIName=b/dead")).containsExactly("order");
+        assertThat(alarms(AlarmCode.ACTIVATION_INVALID)).isEmpty();
+    }
+
+    @Test
+    void aBeanWhoseDeadLettersWouldReturnToItIsInvalid() throws Exception {
+        vpn.put("eu", "order");
+
+        assertThat(deploy("destination=orders/eu dLQJNDIName=dead/eu")).isEmpty();
         assertThat(alarms(AlarmCode.ACTIVATION_INVALID))
                 .singleElement()
                 .asString()
-                .contains("c/dead");
+                .contains("orders/eu", "dead/eu");
     }
 
     @ParameterizedTest

@@ -53,6 +53,10 @@ final class ThreadedAdapter implements AutoCloseable {
     }
 
     ThreadedAdapter(BrokerSpi broker, int maxThreads, InstantSource clock) {
+        this(broker, maxThreads, clock, RepriseQueue::new);
+    }
+
+    ThreadedAdapter(BrokerSpi broker, int maxThreads, InstantSource clock, DestinationResolver.Naming naming) {
         EngineAccess engine = new EngineAccess(server, () -> () -> broker);
         inbound = new InboundDelivery(
                 new AdapterEnvironment(
@@ -61,7 +65,7 @@ final class ThreadedAdapter implements AutoCloseable {
                         new DeliveryThreads(maxThreads, pool, server, alarm -> {}),
                         TestTransactions.server(),
                         clock),
-                RepriseQueue::new);
+                naming);
         factory = new RepriseConnectionFactory(() -> broker, Broker.DEFAULT_VPN, ConnectionSettings.DEFAULTS, pool);
         engine.open();
     }
