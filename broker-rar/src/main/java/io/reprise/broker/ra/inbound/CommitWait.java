@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * Keeps a session from overtaking a commit that is left to XA recovery [ADR 53]. If {@code XA COMMIT} loses its connection, the container still
  * returns normally. The next delivery would read the old row, wait for its lock, and overwrite what that commit wrote.
  *
- * <p>A bean's only session waits for its own commits, and for those that its endpoint had on this server before. Several sessions do so
- * before a message with a group or partition key. Any session waits after a
+ * <p>A bean's only session waits for its own commits, and for those that its endpoint had on this server before. Of several sessions, one
+ * keeps the next message of such a commit's group, so that the others get other groups. Any session waits after a
  * replayed message, because a redo takes its next request for the end of the transaction [LOG.md L45]. Used by one thread at a time.
  */
 final class CommitWait {
@@ -30,6 +30,7 @@ final class CommitWait {
     private final boolean onlySession;
     private List<String> awaitedIds = List.of();
     private FlowCommits.@Nullable Transaction transaction;
+    private @Nullable Runnable releaseKept;
     private volatile @Nullable Branch branch;
 
     CommitWait(FlowCommits commits, ConsumerFlow flow, boolean onlySession) {
@@ -38,19 +39,39 @@ final class CommitWait {
         this.onlySession = onlySession;
     }
 
-    /** Returns false if a delivery must return to its endpoint. Otherwise it belongs to the session's transaction until {@link #transactionEnded}. */
+    /** Returns false if a delivery must not be presented. Otherwise it belongs to the session's transaction until {@link #transactionEnded}. */
     boolean admits(Delivery next) {
         if (onlySession) {
-            awaitedIds = commits.unfinishedBefore(next);
+            awaitedIds = commits.unfinishedBefore(next, null);
             return awaitedIds.isEmpty();
         }
         Object group = next.message().properties().get(GROUP_ID);
         return group == null || admitsInGroup(next, group.toString());
     }
 
+    /** Like {@link #admits}, for a further message of a batch. The session that takes a refused one next does the waiting. */
+    boolean admitsToBatch(Delivery next) {
+        boolean admitted = admits(next);
+        awaitedIds = List.of();
+        return admitted;
+    }
+
+    /**
+     * Returns a refused delivery to its endpoint. If only its group must wait, that happens when the wait ends, because every other
+     * session would otherwise take it and wait too.
+     */
+    void giveBack(Delivery refused, Runnable release) {
+        Object group = refused.message().properties().get(GROUP_ID);
+        if (!awaitedIds.isEmpty() && group != null && commits.isKnownToAwaitRecovery(group.toString())) {
+            releaseKept = release;
+        } else {
+            release.run();
+        }
+    }
+
     private boolean admitsInGroup(Delivery next, String group) {
         boolean ended = commits.awaitCommitOf(group);
-        List<String> unfinished = commits.unfinishedBefore(next);
+        List<String> unfinished = commits.unfinishedBefore(next, group);
         if ((!ended || !unfinished.isEmpty()) && commits.ordersGroups()) {
             awaitedIds = unfinished;
             return false;
@@ -87,6 +108,10 @@ final class CommitWait {
                 .filter(commit -> awaitedIds.contains(commit.id()))
                 .findFirst();
         awaitedIds = awaited.isPresent() ? awaitedIds : List.of();
+        if (awaited.isEmpty() && releaseKept != null) {
+            releaseKept.run();
+            releaseKept = null;
+        }
         if (FlowDecorator.unwrap(flow) instanceof CommittingFlow engine) {
             engine.reportUnfinishedCommit(awaited.map(
                             commit -> "Transaction " + commit.id() + " has yet to commit in " + commit.awaited() + ".")

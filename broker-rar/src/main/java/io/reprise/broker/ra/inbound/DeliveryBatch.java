@@ -126,7 +126,7 @@ final class DeliveryBatch implements BeanEndpoint.Messages, AutoCloseable {
 
     private @Nullable Member nextOfSession() {
         Delivery next = session.receiver().extendBatch(current());
-        return next == null || session.releaseIfHeldBack(next) ? null : new Member(session.bean(), next);
+        return next == null || !session.admitsToBatch(next) ? null : new Member(session.bean(), next);
     }
 
     private @Nullable Member nextOf(RedoBatch batch) {

@@ -42,6 +42,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
     private final AdapterEnvironment environment;
     private final AdapterExecutor sessionThreads;
     private final ActivationCounters counters = new ActivationCounters();
+    private final InterruptedCommits interruptedCommits = new InterruptedCommits();
     private final ActivationReports reports;
     private final ActivationLifecycle lifecycle;
     private final ActivationBinder binder;
@@ -251,7 +252,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
             FlowContext context = new FlowContext(
                     vpn,
                     flow.bean(),
-                    new FlowCommits(vpn, endpoint::ordersGroups),
+                    new FlowCommits(vpn, endpoint::ordersGroups, interruptedCommits),
                     new UnconfirmedLimit(
                             settings.delivery().unconfirmed().maxMessages(),
                             engine.broker().shared(ServerMemory.class, ServerMemory::new)),

@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The engine offers a group's next message as soon as the broker's own branch has committed, usually to another session. The database's
  * {@code XA COMMIT} can then still be running, or have failed. So the sessions share which groups are in a transaction (at most one entry for
- * each running delivery), and which transactions were left to recovery (at most one for each session, apart from those of earlier flows).
+ * each running delivery), and which transactions were left to recovery.
  */
 final class FlowCommits {
     private final VpnAccess access;
     private final BooleanSupplier ordersGroups;
     private final Map<String, Transaction> byGroup = new ConcurrentHashMap<>();
-    private final Set<String> unfinishedIds = ConcurrentHashMap.newKeySet();
+    private final InterruptedCommits interrupted;
     private volatile boolean knowsEarlierCommits;
 
     /** A session's running transaction, if it has messages of groups. */
@@ -49,7 +49,9 @@ final class FlowCommits {
         }
 
         void end() {
-            Optional.ofNullable(branch.get()).flatMap(Branch::unfinishedCommit).ifPresent(unfinishedIds::add);
+            Optional.ofNullable(branch.get())
+                    .flatMap(Branch::unfinishedCommit)
+                    .ifPresent(id -> interrupted.add(id, groups));
             groups.forEach(group -> byGroup.remove(group, this));
             end.complete(null);
         }
@@ -61,7 +63,8 @@ final class FlowCommits {
     }
 
     /** @param ordersGroups asks the engine whether the endpoint has group order or partitions; may wait for another node */
-    FlowCommits(VpnAccess access, BooleanSupplier ordersGroups) {
+    FlowCommits(VpnAccess access, BooleanSupplier ordersGroups, InterruptedCommits interrupted) {
+        this.interrupted = interrupted;
         this.access = access;
         this.ordersGroups = ordersGroups;
     }
@@ -85,27 +88,34 @@ final class FlowCommits {
                 || Uninterruptibly.awaitDone(previous.end, CommitWait.POLL_INTERVAL.toNanos());
     }
 
-    /** Returns the commits that recovery has yet to finish, including the endpoint's from before a restart or a redeployment. */
-    List<String> unfinishedBefore(Delivery next) {
+    /**
+     * Returns the commits that recovery has yet to finish, including the endpoint's from before a restart or a redeployment.
+     *
+     * @param group leaves out the commits that are known to have no message of it; null for all
+     */
+    List<String> unfinishedBefore(Delivery next, @Nullable String group) {
         if (!knowsEarlierCommits) {
             readEarlierCommits(EndpointDelivery.commonEndpointName(List.of(next)));
         }
-        unfinishedIds.removeIf(
-                id -> inTransactionLog().noneMatch(commit -> commit.id().equals(id)));
-        return List.copyOf(unfinishedIds);
+        return interrupted.unfinished(
+                group, () -> inTransactionLog().map(Unfinished::id).toList());
+    }
+
+    boolean isKnownToAwaitRecovery(String group) {
+        return interrupted.isKnownToHave(group);
     }
 
     private synchronized void readEarlierCommits(String endpoint) {
         if (!knowsEarlierCommits) {
             inTransactionLog()
                     .filter(commit -> commit.endpointName().equals(endpoint))
-                    .forEach(commit -> unfinishedIds.add(commit.id()));
+                    .forEach(commit -> interrupted.addEarlier(commit.id()));
             knowsEarlierCommits = true;
         }
     }
 
     void forget(List<String> ids) {
-        ids.forEach(unfinishedIds::remove);
+        interrupted.forget(ids);
     }
 
     Stream<Unfinished> inTransactionLog() {

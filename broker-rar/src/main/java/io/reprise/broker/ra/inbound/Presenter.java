@@ -11,6 +11,7 @@ import jakarta.resource.spi.UnavailableException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -54,7 +55,7 @@ record Presenter(
 
     /** Runs one transaction, which begins with this delivery. */
     DeliveryOutcome present(Delivery delivery) {
-        if (releaseIfHeldBack(delivery)) {
+        if (holdsBack(delivery)) {
             return DeliveryOutcome.REFUSED;
         }
         try {
@@ -84,20 +85,37 @@ record Presenter(
         return settlement.commitWait().filter(CommitWait::isWaiting).isPresent();
     }
 
-    /** Also releases the delivery if the transaction log cannot be read. */
-    boolean releaseIfHeldBack(Delivery delivery) {
-        boolean heldBack = true;
-        try {
-            heldBack = settlement
-                    .commitWait()
-                    .filter(wait -> !wait.admits(delivery))
-                    .isPresent();
-            return heldBack;
-        } finally {
-            if (heldBack) {
-                receiver.settle(delivery.token(), Outcome.RELEASE);
-            }
+    private boolean holdsBack(Delivery first) {
+        CommitWait wait = settlement.commitWait().orElse(null);
+        if (wait == null || releaseOnFailure(first, wait::admits)) {
+            return false;
         }
+        wait.giveBack(first, () -> release(first));
+        return true;
+    }
+
+    /** Returns false, and releases the delivery, if it must not join the running batch. */
+    boolean admitsToBatch(Delivery next) {
+        CommitWait wait = settlement.commitWait().orElse(null);
+        if (wait == null || releaseOnFailure(next, wait::admitsToBatch)) {
+            return true;
+        }
+        release(next);
+        return false;
+    }
+
+    /** The check fails if the transaction log cannot be read. */
+    private boolean releaseOnFailure(Delivery delivery, Predicate<Delivery> check) {
+        try {
+            return check.test(delivery);
+        } catch (RuntimeException | Error e) {
+            release(delivery);
+            throw e;
+        }
+    }
+
+    private void release(Delivery delivery) {
+        receiver.settle(delivery.token(), Outcome.RELEASE);
     }
 
     /** Records the cause of a failure first, because the entry that counts the attempt may also dead-letter the message. */

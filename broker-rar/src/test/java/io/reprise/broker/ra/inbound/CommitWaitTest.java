@@ -31,7 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import javax.naming.NameNotFoundException;
 import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.Test;
@@ -107,6 +107,50 @@ class CommitWaitTest {
         assertContinuesAfterRecovery();
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, 0, 1", "true, 0, 5", "false, 64, 1", "false, 64, 5"})
+    void otherGroupsPassAnUnfinishedCommit(boolean groupOrder, int partitions, String batch) throws Exception {
+        useGroup(groupOrder, partitions);
+        publish("first");
+        spec.setMaxMessagesPerTransaction(batch);
+        interruptsNextCommit = true;
+        deploy(3);
+        int ofAnn = vpn.acknowledged().size();
+
+        List.of("d", "e").forEach(this::publish);
+        for (String customer : List.of("bob", "eve", "joe", "sue")) {
+            sent.property("JMSXGroupID", customer);
+            publish(customer);
+        }
+        IntStream.range(0, 5).forEach(i -> poll());
+
+        assertThat(vpn.acknowledged()).hasSize(ofAnn + 4);
+        assertThat(condition()).isEqualTo(EndpointCondition.COMMIT_UNFINISHED);
+
+        log.clear();
+        poll();
+        assertThat(vpn.acknowledged()).hasSize(10);
+        assertThat(vpn.acknowledged().subList(ofAnn + 4, 10)).isSorted();
+        assertThat(condition()).isEqualTo(EndpointCondition.OK);
+    }
+
+    @Test
+    void aGroupStillWaitsAloneAfterItsBeanHasReconnected() throws Exception {
+        useGroup(true, 0);
+        interruptsNextCommit = true;
+        InboundDelivery inbound = deploy(3);
+
+        ((EndpointActivation) inbound.activations().get(0)).reconnect();
+        sent.property("JMSXGroupID", "bob");
+        publish("bob");
+        IntStream.range(0, 5).forEach(i -> poll());
+        assertThat(vpn.acknowledged()).hasSize(2);
+
+        log.clear();
+        poll();
+        assertThat(vpn.acknowledged()).hasSize(4);
+    }
+
     @Test
     void aGroupWaitsForAnEarlierCommitEvenInABatchThatBeganWithoutAGroup() throws Exception {
         useGroup(true, 0);
@@ -165,26 +209,28 @@ class CommitWaitTest {
         return engine.administration().endpointHealth(EndpointKind.QUEUE, "q").condition();
     }
 
-    private void deploy(int sessions) throws Exception {
+    private void publish(String text) {
+        vpn.spi().commit(WorkUnit.publishing(sent.text(text).build())).orThrow();
+    }
+
+    private InboundDelivery deploy(int sessions) throws Exception {
         BranchRegistry.of(broker.spi()).setDecisionsIfAbsent(new ScriptedLog());
         vpn.createQueue("q");
-        Stream.of("a", "b", "c")
-                .forEach(text -> vpn.spi()
-                        .commit(WorkUnit.publishing(sent.text(text).build()))
-                        .orThrow());
+        List.of("a", "b", "c").forEach(this::publish);
 
         spec.setDestination("q");
         spec.setMaxSession(String.valueOf(sessions));
         EngineAccess access = new EngineAccess(executor, () -> broker::spi);
         access.open();
-        new InboundDelivery(
+        InboundDelivery inbound = new InboundDelivery(
                         new AdapterEnvironment(access, executor, TestTransactions.server(), InstantSource.system()),
                         name -> {
                             throw new NameNotFoundException(name);
-                        })
-                .activate(new TestContainer(TestTransactions.manager(), bean), spec);
+                        });
+        inbound.activate(new TestContainer(TestTransactions.manager(), bean), spec);
         executor.runAll();
         poll();
+        return inbound;
     }
 
     private void poll() {
