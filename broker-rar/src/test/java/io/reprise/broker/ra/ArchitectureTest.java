@@ -167,7 +167,6 @@ class ArchitectureTest {
     static final ArchRule serverInternalsHaveOneHome = ServerAccessRule.except(
             "EngineFilter",
             "BeanEndpoint",
-            "ExceptionChains",
             "ExceptionNames",
             "LibraryThreads",
             "ArtemisObjects",

@@ -37,6 +37,18 @@ class IncidentAnswersTest {
     }
 
     @Test
+    void causesNameTheIdOfALineThatThrewSeveralGroups() {
+        broker.answerSemp(
+                "monitor/" + VPN + "queues/d/deadLetterGroups",
+                "[{'groupId':'ann','lineGroupId':'both'},{'groupId':'bank','lineGroupId':'single'},"
+                        + "{'groupId':'bob','lineGroupId':'both'}]");
+
+        assertThat(broker.run(0, "dead causes --dead-queue d"))
+                .contains("2 groups, including ann,", "--cause both")
+                .doesNotContain("single");
+    }
+
+    @Test
     void causesWarnOfACountThatDoesNotAdvance() {
         answerCounts(() -> 7);
 

@@ -76,10 +76,6 @@ class DeadLetterGroupsTest extends QueueFixture {
         return new DeliveryFailure("java.lang.IllegalStateException", text, frames, List.of(), 0, "");
     }
 
-    private static DeliveryFailure thrownByOwnCode(String text, String frames) {
-        return thrown(text, StackFrames.markAsOwn(frames));
-    }
-
     private List<Long> groupSizes() {
         return messages(DMQ).deadLetterGroups().stream()
                 .map(DeadLetterGroup::messages)
@@ -87,8 +83,9 @@ class DeadLetterGroupsTest extends QueueFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {DRIVER, DRIVER + "\n" + LOOKUP, "com.bank.sdk.Client.fail(Client.java:7)\n" + LOOKUP})
-    void causesThatALibraryThrowsFromOneLineAreGroupedByTheirText(String frames) {
+    @ValueSource(
+            strings = {LOOKUP, DRIVER, DRIVER + "\n" + LOOKUP, "com.bank.sdk.Client.fail(Client.java:7)\n" + LOOKUP})
+    void causesThatAreThrownFromOneLineAreGroupedByTheirText(String frames) {
         fail(
                 thrown("Duplicate entry 'a'", frames),
                 thrown("A foreign key constraint fails", frames),
@@ -104,8 +101,8 @@ class DeadLetterGroupsTest extends QueueFixture {
         fail(
                 thrown("No value present", orElseThrow + LOOKUP),
                 thrown("No value present", orElseThrow + LOOKUP.replace("31", "38")),
-                thrownByOwnCode("Unknown customer", require + LOOKUP),
-                thrownByOwnCode("The card has expired", require + LOOKUP.replace("31", "38")));
+                thrown("Unknown customer", require + LOOKUP),
+                thrown("The card has expired", require + LOOKUP.replace("31", "38")));
 
         assertThat(groupSizes()).containsExactly(1L, 1L, 1L, 1L);
     }
@@ -113,7 +110,7 @@ class DeadLetterGroupsTest extends QueueFixture {
     @Test
     void anIdOfRelease14StillSelectsAllItsMessages() {
         fail(
-                thrownByOwnCode("Unknown customer ann", LOOKUP),
+                thrown("Unknown customer ann", LOOKUP),
                 thrown("Unknown customer bob", LOOKUP),
                 thrown("Unknown customer eve", LOOKUP.replace("31", "38")));
 
@@ -122,12 +119,12 @@ class DeadLetterGroupsTest extends QueueFixture {
     }
 
     @Test
-    void theApplicationsFrameMakesTheGroupAndTheTextIsASample() {
+    void anAddressInTheTextDoesNotSplitAGroupButAnotherLineDoes() {
         String container = "\norg.jboss.invocation.InterceptorContext.proceed(InterceptorContext.java:422)".repeat(80);
         fail(
-                thrownByOwnCode("Unknown customer ann@example.org", LOOKUP),
-                thrownByOwnCode("Unknown customer Zoë", LOOKUP + container),
-                thrownByOwnCode("Unknown customer Zoë", LOOKUP.replace("31", "38") + container));
+                thrown("Unknown customer ann@example.org", LOOKUP),
+                thrown("Unknown customer zoë2@example.com", LOOKUP + container),
+                thrown("Unknown customer eve@example.org", LOOKUP.replace("31", "38") + container));
 
         assertThat(messages(DMQ).deadLetterGroups())
                 .allMatch(group ->
@@ -139,7 +136,8 @@ class DeadLetterGroupsTest extends QueueFixture {
                                 .lastFailure()
                                 .orElseThrow()
                                 .message())
-                .containsExactly(tuple(2L, "Unknown customer ann@example.org"), tuple(1L, "Unknown customer Zoë"));
+                .containsExactly(
+                        tuple(2L, "Unknown customer ann@example.org"), tuple(1L, "Unknown customer eve@example.org"));
     }
 
     @Test
@@ -292,7 +290,7 @@ class DeadLetterGroupsTest extends QueueFixture {
             for (String name : List.of("ann", "bob")) {
                 vpn.commit(WorkUnit.publishing(TestVpn.message("t", name))).orThrow();
                 Delivery delivery = TestVpn.next(session);
-                delivery.recordFailure(thrownByOwnCode("Unknown customer " + name, LOOKUP));
+                delivery.recordFailure(thrown("Unknown customer " + name + "@example.org", LOOKUP));
                 session.release(delivery);
             }
             EndpointMessages dead = other.administration("default").messages(EndpointKind.QUEUE, DMQ);

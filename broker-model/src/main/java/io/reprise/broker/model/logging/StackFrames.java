@@ -2,11 +2,9 @@ package io.reprise.broker.model.logging;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Formats stacks for operators. */
 public final class StackFrames {
@@ -17,9 +15,6 @@ public final class StackFrames {
             + "|io\\.(undertow|netty|smallrye|opentelemetry|reprise\\.broker\\.(model|engine|ra|web)))\\.");
 
     private static final String OMITTED = "...";
-
-    /** Ends the frames of an exception that the consumer's own code has thrown. Readers that split lines, such as release 1.4, do not see it. */
-    private static final String OWN_MARK = "\n";
 
     private StackFrames() {}
 
@@ -45,37 +40,16 @@ public final class StackFrames {
 
     /** Returns the top frame that belongs neither to the platform nor to a generated proxy. */
     public static Optional<String> applicationFrame(String frames) {
-        return frames.lines().filter(StackFrames::isApplication).findFirst();
-    }
-
-    private static boolean isApplication(String frame) {
-        return !frame.isEmpty()
-                && !frame.equals(OMITTED)
-                && !frame.contains("$$")
-                && !PLATFORM.matcher(frame).lookingAt();
-    }
-
-    /** Records that the top frame is in the same archive as the consumer. A package's name cannot tell that from a library. */
-    public static String markAsOwn(String frames) {
-        return frames + OWN_MARK;
-    }
-
-    /** Returns the top frame and its callers up to the platform, if the frames are {@linkplain #markAsOwn marked}. Otherwise the list is empty. */
-    public static List<String> ownPath(String frames) {
-        return frames.endsWith(OWN_MARK)
-                ? Stream.concat(frames.lines().limit(1), frames.lines().skip(1).takeWhile(StackFrames::isApplication))
-                        .toList()
-                : List.of();
+        return frames.lines()
+                .filter(frame -> !frame.isEmpty()
+                        && !frame.equals(OMITTED)
+                        && !frame.contains("$$")
+                        && !PLATFORM.matcher(frame).lookingAt())
+                .findFirst();
     }
 
     /** Returns the top frames that fit into a size in UTF-8. The {@link #applicationFrame} is the last to be cut. */
     public static String shorten(String frames, int maxBytes) {
-        return frames.endsWith(OWN_MARK)
-                ? markAsOwn(shortenUnmarked(frames.stripTrailing(), maxBytes - OWN_MARK.length()))
-                : shortenUnmarked(frames, maxBytes);
-    }
-
-    private static String shortenUnmarked(String frames, int maxBytes) {
         String top = firstLines(frames, maxBytes);
         if (top.length() == frames.length() || applicationFrame(top).isPresent()) {
             return top;

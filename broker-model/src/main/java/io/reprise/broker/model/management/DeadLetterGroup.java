@@ -2,9 +2,7 @@ package io.reprise.broker.model.management;
 
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.DeliveryFailure;
-import io.reprise.broker.model.logging.StackFrames;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -23,22 +21,21 @@ public record DeadLetterGroup(
     private static final Pattern VALUE =
             Pattern.compile("(?<!\\p{L})'[^']*+'|\"[^\"]*+\"|(?<![\\w-])(?=[\\w-]*\\d)[\\w-]++");
 
+    private static final Pattern EMAIL_ADDRESS =
+            Pattern.compile("(?<![\\p{L}\\w.+#-])[\\p{L}\\w.+#-]++@[\\p{L}\\w.#-]++");
+
     /**
-     * Returns the id of a dead letter's group. It depends on the source endpoint, the reason and the root cause's class. If the consumer's own code
-     * threw that cause, the id also depends on the line and its callers. A driver or library reports many causes from one line, so otherwise it
-     * depends on all that {@link #textIdOf} and {@link #frameIdOf} use. Without a stack trace, it is the {@link #textIdOf}.
+     * Returns the id of a dead letter's group. One line can report many causes, so it depends on all that {@link #textIdOf} and {@link #frameIdOf}
+     * use, except for e-mail addresses in the text. Without a stack trace, it is the {@link #textIdOf}.
      */
     public static String idOf(DeadLetter death, Optional<DeliveryFailure> failure) {
         String frame = failure.map(DeliveryFailure::thrownAt).orElse("");
         if (frame.isEmpty()) {
             return textIdOf(death, failure);
         }
-        DeliveryFailure.Cause root = failure.orElseThrow().rootCause();
-        List<String> path = StackFrames.ownPath(root.frames());
-        // The prefixes keep these ids apart from those of the earlier rules, which select other messages.
-        return path.isEmpty()
-                ? hash(death, "text\n" + textOf(failure.orElseThrow()) + "\n" + frame)
-                : hash(death, "path\n" + root.exceptionClass() + "\n" + String.join("\n", path));
+        String text = EMAIL_ADDRESS.matcher(textOf(failure.orElseThrow())).replaceAll("#");
+        // The prefix keeps these ids apart from those of the earlier rules, which select other messages.
+        return hash(death, "text\n" + text + "\n" + frame);
     }
 
     /**

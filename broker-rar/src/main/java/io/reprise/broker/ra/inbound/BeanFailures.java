@@ -5,7 +5,6 @@ import io.reprise.broker.model.delivery.DeliveryFailure.Cause;
 import io.reprise.broker.ra.jms.ExceptionChains;
 import jakarta.resource.ResourceException;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Describes the bean's own exception, without the container's wrappers. */
 final class BeanFailures {
@@ -17,21 +16,14 @@ final class BeanFailures {
     private BeanFailures() {}
 
     static DeliveryFailure describe(Throwable thrown) {
-        return describe(thrown, null);
-    }
-
-    /** @param bean its class, by which the group of a dead letter tells the application's exceptions from a library's */
-    static DeliveryFailure describe(Throwable thrown, @Nullable Class<?> bean) {
         List<Throwable> chain = ExceptionChains.of(thrown);
         Throwable last = chain.get(chain.size() - 1);
         // Only afterDelivery can throw this checked exception.
         List<String> wrappers = thrown instanceof ResourceException ? COMMIT_WRAPPERS : BEAN_WRAPPERS;
-        return ExceptionChains.describe(
-                chain.stream()
-                        .dropWhile(each -> each != last
-                                && wrappers.stream().anyMatch(each.getClass().getName()::startsWith))
-                        .toList(),
-                bean);
+        return ExceptionChains.describe(chain.stream()
+                .dropWhile(each -> each != last
+                        && wrappers.stream().anyMatch(each.getClass().getName()::startsWith))
+                .toList());
     }
 
     /** Returns a batch's failure without the texts that may quote one of its messages, which an erasure of that message would miss. */

@@ -39,7 +39,8 @@ final class InterruptedCommits {
      * @param log reads the ids in the transaction log, which the other groups' messages need not wait for
      */
     List<String> unfinished(@Nullable String group, Supplier<List<String>> log) {
-        if (groupsById.isEmpty() || (groupsById.size() <= MAX_FINISHED && idsOf(group).isEmpty())) {
+        if (groupsById.isEmpty()
+                || (groupsById.size() <= MAX_FINISHED && idsOf(group).isEmpty())) {
             return List.of();
         }
         // A commit that is added during the read may be missing from its result.

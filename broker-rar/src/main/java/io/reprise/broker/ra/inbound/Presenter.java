@@ -123,9 +123,7 @@ record Presenter(
         List<Delivery> deliveries = batch.deliveries();
         Delivery first = deliveries.get(0);
         Throwable cause = settlement.causeOf(attempt);
-        DeliveryFailure failure = cause == null
-                ? null
-                : BeanFailures.describe(cause, bean.factory().getEndpointClass());
+        DeliveryFailure failure = cause == null ? null : BeanFailures.describe(cause);
         endpoint.endSpan(failure);
         if (failure != null && !attempt.wasRefused()) {
             DeliveryFailure recorded = deliveries.size() == 1 ? failure : BeanFailures.forBatch(failure);

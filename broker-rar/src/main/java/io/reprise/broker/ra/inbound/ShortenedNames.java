@@ -21,7 +21,9 @@ final class ShortenedNames {
 
         /** A leading slash is only another spelling. */
         private boolean collidesWith(Name other) {
-            return vpn.equals(other.vpn) && used().equals(other.used()) && !relative().equals(other.relative());
+            return vpn.equals(other.vpn)
+                    && used().equals(other.used())
+                    && !relative().equals(other.relative());
         }
 
         private String relative() {

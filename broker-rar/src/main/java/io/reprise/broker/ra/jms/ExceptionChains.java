@@ -17,12 +17,9 @@ public final class ExceptionChains {
 
     private ExceptionChains() {}
 
-    /** @param consumer the class of the bean or listener, if the failure is one of its deliveries */
-    public static DeliveryFailure describe(List<Throwable> chain, @Nullable Class<?> consumer) {
-        Throwable root = chain.get(chain.size() - 1);
+    public static DeliveryFailure describe(List<Throwable> chain) {
         return toFailure(chain.stream()
-                .map(each -> new Cause(
-                        each.getClass().getName(), messageOf(each), framesOf(each, each == root ? consumer : null)))
+                .map(each -> new Cause(each.getClass().getName(), messageOf(each), framesOf(each)))
                 .toList());
     }
 
@@ -72,25 +69,11 @@ public final class ExceptionChains {
         }
     }
 
-    private static String framesOf(Throwable thrown, @Nullable Class<?> consumer) {
+    private static String framesOf(Throwable thrown) {
         try {
-            StackTraceElement[] stack = thrown.getStackTrace();
-            String frames = StackFrames.formatWithApplication(stack, MAX_FRAMES);
-            return consumer != null && stack.length > 0 && isInArchiveOf(consumer, stack[0])
-                    ? StackFrames.markAsOwn(frames)
-                    : frames;
+            return StackFrames.formatWithApplication(thrown.getStackTrace(), MAX_FRAMES);
         } catch (RuntimeException broken) {
             return "";
-        }
-    }
-
-    /** The jars in {@code WEB-INF/lib} share the application's class loader, but each has its own protection domain. */
-    private static boolean isInArchiveOf(Class<?> consumer, StackTraceElement frame) {
-        try {
-            Class<?> thrower = Class.forName(frame.getClassName(), false, consumer.getClassLoader());
-            return thrower.getProtectionDomain() == consumer.getProtectionDomain();
-        } catch (ClassNotFoundException | LinkageError | SecurityException notVisible) {
-            return false;
         }
     }
 }

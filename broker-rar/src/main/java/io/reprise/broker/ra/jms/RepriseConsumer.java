@@ -110,7 +110,7 @@ class RepriseConsumer extends JmsMessageConsumer implements QueueReceiver, Topic
                 listener.onMessage(message);
             } catch (RuntimeException thrown) {
                 if (delivery != null) {
-                    delivery.recordFailure(ExceptionChains.describe(ExceptionChains.of(thrown), listener.getClass()));
+                    delivery.recordFailure(ExceptionChains.describe(ExceptionChains.of(thrown)));
                 }
                 throw thrown;
             }

@@ -223,10 +223,9 @@ class CommitWaitTest {
         EngineAccess access = new EngineAccess(executor, () -> broker::spi);
         access.open();
         InboundDelivery inbound = new InboundDelivery(
-                        new AdapterEnvironment(access, executor, TestTransactions.server(), InstantSource.system()),
-                        name -> {
-                            throw new NameNotFoundException(name);
-                        });
+                new AdapterEnvironment(access, executor, TestTransactions.server(), InstantSource.system()), name -> {
+                    throw new NameNotFoundException(name);
+                });
         inbound.activate(new TestContainer(TestTransactions.manager(), bean), spec);
         executor.runAll();
         poll();

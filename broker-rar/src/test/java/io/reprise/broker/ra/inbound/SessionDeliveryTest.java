@@ -498,7 +498,10 @@ class SessionDeliveryTest {
                 new ManualAdapterExecutor(broker),
                 null,
                 XaOverlap.ifEnabled(TestTransactions.server()),
-                new CommitWait(new FlowCommits(access(), () -> false, new InterruptedCommits()), Objects.requireNonNull(flow), true),
+                new CommitWait(
+                        new FlowCommits(access(), () -> false, new InterruptedCommits()),
+                        Objects.requireNonNull(flow),
+                        true),
                 RunAhead.NONE));
     }
 

@@ -129,8 +129,13 @@ class TroubledBeansIT {
     }
 
     @Test
-    void whatTheBeanThrowsFromOneLineIsOneGroup() {
-        assertThat(groupSizesAfter("customers", List.of("ann", "bob"))).containsExactly("2");
+    void theTextSeparatesWhatTheBeanThrowsFromOneLineAndOneIdSelectsItAll() {
+        assertThat(groupSizesAfter("customers", List.of("ann", "bob", "bob"))).containsExactly("2", "1");
+
+        String dead = MONITOR + "queues/customers-dead/";
+        String line = api.get(dead + "deadLetterGroups").column("lineGroupId").get(0);
+        assertThat(api.get(dead + "msgs?where=deadLetterGroupId==" + line).column("msgId"))
+                .hasSize(3);
     }
 
     private static List<String> groupSizesAfter(String queue, List<String> texts) {

@@ -11,10 +11,12 @@ import io.reprise.broker.cli.terminal.Table;
 import io.reprise.broker.cli.terminal.TextFile;
 import jakarta.json.JsonObject;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -134,8 +136,9 @@ public record DeadLetterCommands(Session session) {
 
     @Command(description = "Group dead messages by cause, largest group first.")
     void causes(@Mixin Source source) {
+        List<JsonObject> groups = groups(source);
         session.print(
-                groups(source),
+                groups,
                 new Table()
                         .column("CAUSE ID", "groupId")
                         .column("MESSAGES", "msgCount")
@@ -147,6 +150,23 @@ public record DeadLetterCommands(Session session) {
                                 group -> Fields.text(group, "groupId").isEmpty()
                                         ? "(not grouped)"
                                         : Fields.text(group, "cause")));
+        noteSharedLines(groups);
+    }
+
+    /** A name in an exception's text splits one cause into many groups, which only a reader can tell from different causes. */
+    private void noteSharedLines(List<JsonObject> groups) {
+        Map<String, List<JsonObject>> byLine = groups.stream()
+                .filter(group -> !Fields.text(group, "lineGroupId").isEmpty())
+                .collect(Collectors.groupingBy(
+                        group -> Fields.text(group, "lineGroupId"), LinkedHashMap::new, Collectors.toList()));
+        byLine.forEach((id, sharing) -> {
+            if (sharing.size() > 1) {
+                session.terminal()
+                        .note(sharing.size() + " groups, including " + Fields.text(sharing.get(0), "groupId")
+                                + ", were thrown from one line. If they have one cause, select them all with --cause "
+                                + id + ".");
+            }
+        });
     }
 
     private List<JsonObject> groups(Source source) {

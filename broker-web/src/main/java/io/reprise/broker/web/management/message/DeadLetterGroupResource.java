@@ -57,6 +57,7 @@ public final class DeadLetterGroupResource extends EngineResource {
     private static AttributeTable<DeadLetterGroup> metadata() {
         return new AttributeTable<DeadLetterGroup>(VpnCall.VPN_NAME, "queueName")
                 .text("groupId", DeadLetterGroup::id)
+                .text("lineGroupId", DeadLetterGroupResource::lineGroupId)
                 .number("msgCount", DeadLetterGroup::messages)
                 .text(
                         "deathEndpointName",
@@ -70,6 +71,13 @@ public final class DeadLetterGroupResource extends EngineResource {
                 .number(
                         "sampleMsgId",
                         group -> group.sample().map(MessageView::msgId).orElse(0L));
+    }
+
+    private static String lineGroupId(DeadLetterGroup group) {
+        Optional<DeliveryFailure> failure = group.sample().flatMap(MessageView::lastFailure);
+        return death(group)
+                .map(death -> DeadLetterGroup.frameIdOf(death, failure))
+                .orElse("");
     }
 
     private static Optional<DeadLetter> death(DeadLetterGroup group) {
