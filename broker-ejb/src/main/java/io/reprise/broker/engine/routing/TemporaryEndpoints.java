@@ -9,7 +9,6 @@ import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
 import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.engine.state.VpnState;
-import io.reprise.broker.engine.store.ConfigurationWrites;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.delivery.TemporaryRequest.Queue;
@@ -40,8 +39,8 @@ import java.util.stream.Stream;
  * with a reserved name, and are deleted when their last owner closes. Those left by a crash are hidden when the VPN is
  * recovered, and deleted by the first commit after that. Failed deletions are retried in the background. Thread-safe.
  *
- * <p>A request often has a queue of its own, so a queue is deleted by its log entry alone, which needs no transaction. Its row is deleted with the
- * next creation, or in the background. After a crash, such a row is left over like any other.
+ * <p>A request often has a queue of its own, so an empty queue is only hidden when it is closed, which needs no commit. Its deletion is stored with
+ * the next creation, or in the background. After a crash, such a queue is left over like any other.
  */
 public final class TemporaryEndpoints implements BackgroundTask {
     private static final System.Logger LOG = SafeLogger.of(TemporaryEndpoints.class);
@@ -58,8 +57,8 @@ public final class TemporaryEndpoints implements BackgroundTask {
     private final ConcurrentLinkedQueue<Owner> pendingReleases = new ConcurrentLinkedQueue<>();
     private volatile List<EndpointConfig> leftOver;
 
-    /** The writes that delete the rows of deleted queues. Each creation takes some, so they never outnumber the queues that existed at once. */
-    private final ConcurrentLinkedQueue<Consumer<ConfigurationWrites>> rowDeletions = new ConcurrentLinkedQueue<>();
+    /** The deletions of hidden queues. Each creation takes some, so they never outnumber the queues that existed at once. */
+    private final ConcurrentLinkedQueue<ConfigurationPlan> deferredDeletions = new ConcurrentLinkedQueue<>();
 
     /**
      * @param leftOver the result of {@link #removeLeftOver}
@@ -155,16 +154,15 @@ public final class TemporaryEndpoints implements BackgroundTask {
         }
         ConfigurationPlan creation =
                 plan(state, steps -> steps.create(owner.kind, owner.name, settings, topics), () -> addOwner(owner));
-        return ConfigurationPlan.all(List.of(takeRowDeletions(), creation));
+        return ConfigurationPlan.all(List.of(takeDeferredDeletions(), creation));
     }
 
     /** A failed deletion is not repeated, so that it cannot fail every creation. The next recovery finds the row. */
-    private ConfigurationPlan takeRowDeletions() {
-        List<Consumer<ConfigurationWrites>> taken = Stream.generate(rowDeletions::poll)
+    private ConfigurationPlan takeDeferredDeletions() {
+        return ConfigurationPlan.all(Stream.generate(deferredDeletions::poll)
                 .limit(MAX_ROWS_PER_COMMIT)
                 .takeWhile(Objects::nonNull)
-                .toList();
-        return new ConfigurationPlan(List.of(), writes -> taken.forEach(deletion -> deletion.accept(writes)), () -> {});
+                .toList());
     }
 
     private void addOwner(Owner owner) {
@@ -193,15 +191,23 @@ public final class TemporaryEndpoints implements BackgroundTask {
         if (currentOwners.size() > 1) {
             return ConfigurationPlan.withoutEntities(List.of(), () -> currentOwners.remove(owner));
         }
-        ConfigurationPlan deletion =
-                plan(state, steps -> steps.delete(List.of(owned)), () -> owners.remove(owned.id()));
-        // A subscription's name can be used again, and its rows hold a topic and a selector.
-        return owned.kind() != EndpointKind.QUEUE
-                ? deletion
-                : ConfigurationPlan.withoutEntities(deletion.effects(), () -> {
-                    deletion.apply().run();
-                    rowDeletions.add(deletion.write());
-                });
+        return planDeletion(state, owned);
+    }
+
+    private ConfigurationPlan planDeletion(VpnState state, EndpointConfig owned) {
+        return plan(state, steps -> steps.delete(List.of(owned)), () -> owners.remove(owned.id()));
+    }
+
+    /** Returns false if the queue has messages, which would go on taking room. */
+    private boolean hideIfEmpty(VpnState state, String queueName) {
+        EndpointConfig queue = core.directory().byName(EndpointKind.QUEUE, queueName);
+        if (queue == null || state.ownHoldings(queue.id()).total() > 0) {
+            return false;
+        }
+        ConfigurationPlan deletion = planDeletion(state, queue);
+        deletion.apply().run();
+        deferredDeletions.add(new ConfigurationPlan(deletion.effects(), deletion.write(), () -> {}));
+        return true;
     }
 
     private ConfigurationPlan plan(VpnState state, Consumer<EndpointSteps> step, Runnable afterCommit) {
@@ -211,8 +217,11 @@ public final class TemporaryEndpoints implements BackgroundTask {
                 List.of(draft.plan(core), new ConfigurationPlan(List.of(), writes -> {}, afterCommit)));
     }
 
+    /** A subscription is never just hidden: its name can be used again, and its rows hold a topic and a selector. */
     private void removeOwner(Owner owner) {
-        core.configure(state -> planRelease(state, owner)).await().orThrow();
+        if (owner.kind != EndpointKind.QUEUE || !core.callOnCommitter(state -> hideIfEmpty(state, owner.name))) {
+            core.configure(state -> planRelease(state, owner)).await().orThrow();
+        }
     }
 
     @Override
@@ -222,16 +231,16 @@ public final class TemporaryEndpoints implements BackgroundTask {
             removeOwner(owner);
             pendingReleases.remove(owner);
         }
-        if (!rowDeletions.isEmpty()) {
+        if (!deferredDeletions.isEmpty()) {
             core.requireDatabase();
-            core.configure(state -> takeRowDeletions()).await().orThrow();
+            core.configure(state -> takeDeferredDeletions()).await().orThrow();
         }
     }
 
     /** Between two requests there is always one row, which the next creation deletes more cheaply. */
     @Override
     public boolean hasMore() {
-        return rowDeletions.stream().skip(1).findAny().isPresent();
+        return deferredDeletions.stream().skip(1).findAny().isPresent();
     }
 
     /** One owner's handle on a temporary endpoint. */

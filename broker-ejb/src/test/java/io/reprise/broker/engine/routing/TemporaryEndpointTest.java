@@ -8,6 +8,7 @@ import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.fixture.TestBroker;
 import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
@@ -128,6 +129,40 @@ class TemporaryEndpointTest {
         assertThat(broker.publish("#P2P/QUE/" + queue.name(), "too late"))
                 .isInstanceOfSatisfying(
                         Rejected.class, rejected -> assertThat(rejected.code()).isEqualTo(ErrorCode.NO_SUCH_QUEUE));
+    }
+
+    @Test
+    void anEmptyQueueIsGoneAtOnceWithoutACommit() {
+        TemporaryEndpoint queue = queue();
+        Flow flow = bind(queue);
+        long commitNo = broker.core().callOnCommitter(VpnState::lastCommitNo);
+
+        queue.close();
+
+        assertThat(broker.core().callOnCommitter(VpnState::lastCommitNo)).isEqualTo(commitNo);
+        assertThat(names(EndpointKind.QUEUE)).isEmpty();
+        assertThat(flow.endReason()).contains("was deleted");
+        assertThat(broker.publish("#P2P/QUE/" + queue.name(), "too late"))
+                .isInstanceOfSatisfying(
+                        Rejected.class, rejected -> assertThat(rejected.code()).isEqualTo(ErrorCode.NO_SUCH_QUEUE));
+    }
+
+    @Test
+    void closedQueuesLeaveNoStateBehind() {
+        int before = endpointStates();
+        queue().close();
+        queue().close();
+        broker.backgroundTasks.runAll();
+        assertThat(endpointStates()).isEqualTo(before);
+
+        queue().close();
+        broker = broker.restarted();
+        broker.awaitCommitter();
+        assertThat(endpointStates()).isEqualTo(before);
+    }
+
+    private int endpointStates() {
+        return broker.core().callOnCommitter(state -> state.endpoints().size());
     }
 
     @Test
@@ -291,6 +326,7 @@ class TemporaryEndpointTest {
     @Test
     void failedDeletionIsRetriedByTheBackgroundTask() {
         TemporaryEndpoint queue = queue();
+        broker.publish("#P2P/QUE/" + queue.name(), "never read");
         broker.rows().refuseNextAppend("disk full");
 
         queue.close();
