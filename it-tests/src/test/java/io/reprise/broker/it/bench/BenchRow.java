@@ -18,6 +18,8 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
 
     enum Kind {
         RATE,
+        /** The rate at which a backlog is drained, which takes no fixed time. */
+        BACKLOG,
         LATENCY,
         RATE_AND_LATENCY,
         /** A rate that has no counterpart on Artemis. */
@@ -78,14 +80,14 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
                         "skip-locked-15",
                         "No broker: the shared bean's work from a SKIP LOCKED table",
                         workloads -> workloads.tableInsteadOf(BenchBean.SHARED)),
-                rate(
+                backlog(
                         "mdb-15-batch",
                         "Backlog; opt-in batches of 100, Artemis unbatched",
-                        workloads -> workloads.drain(Traffic.to(BenchBean.BATCH))),
-                rate(
+                        Traffic.to(BenchBean.BATCH)),
+                backlog(
                         "mdb-15-xa-batch",
                         "Backlog, XA; opt-in batches of 100, Artemis unbatched",
-                        workloads -> workloads.drain(Traffic.to(BenchBean.XA_BATCH))),
+                        Traffic.to(BenchBean.XA_BATCH)),
                 rate(
                         "mdb-15-forward",
                         "Bean receives and forwards",
@@ -150,8 +152,8 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
                 publish(64, PUBLISH_QUEUE),
                 batch(1, PUBLISH_QUEUE),
                 batch(4, PUBLISH_QUEUE),
-                rate("backlog-15", "Backlog, 15 sessions", workloads -> workloads.drain(STANDARD)),
-                rate("backlog-45", "Backlog, 45 sessions", workloads -> workloads.drain(Traffic.to(BenchBean.WIDE))),
+                backlog("backlog-15", "Backlog, 15 sessions", STANDARD),
+                backlog("backlog-45", "Backlog, 45 sessions", Traffic.to(BenchBean.WIDE)),
                 withReplayLog("publish-16", publish(16, PUBLISH_QUEUE).measurement),
                 withReplayLog("publish-64", publish(64, PUBLISH_QUEUE).measurement),
                 withReplayLog("batch-1", batch(1, PUBLISH_QUEUE).measurement),
@@ -237,6 +239,10 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
 
     private static BenchRow rate(String name, String workload, Measurement measurement) {
         return new BenchRow(name, workload, Kind.RATE, measurement);
+    }
+
+    static BenchRow backlog(String name, String workload, Traffic traffic) {
+        return new BenchRow(name, workload, Kind.BACKLOG, workloads -> workloads.drain(traffic));
     }
 
     private static BenchRow unpaired(String name, String workload, Measurement measurement) {

@@ -16,12 +16,10 @@ final class DefaultRows {
     private static Stream<BenchRow> beans() {
         return Stream.of(
                 backlog("default-backlog", "transacted bean", BenchBean.DEFAULT),
-                new BenchRow(
+                BenchRow.backlog(
                         "default-backlog-non-persistent",
                         "Backlog of non-persistent messages, transacted bean",
-                        Kind.RATE,
-                        workloads ->
-                                workloads.drain(Traffic.to(BenchBean.DEFAULT).nonPersistent())),
+                        Traffic.to(BenchBean.DEFAULT).nonPersistent()),
                 backlog("default-backlog-no-tx", "bean without a transaction", BenchBean.DEFAULT_NO_TX),
                 backlog("default-single", "transacted bean, 1 session", BenchBean.SINGLE),
                 backlog("default-single-no-tx", "bean without a transaction, 1 session", BenchBean.SINGLE_NO_TX),
@@ -44,7 +42,7 @@ final class DefaultRows {
     }
 
     private static BenchRow backlog(String name, String workload, BenchBean bean) {
-        return new BenchRow(name, "Backlog, " + workload, Kind.RATE, workloads -> workloads.drain(Traffic.to(bean)));
+        return BenchRow.backlog(name, "Backlog, " + workload, Traffic.to(bean));
     }
 
     private static Stream<BenchRow> senders() {

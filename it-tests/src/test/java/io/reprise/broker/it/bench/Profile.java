@@ -44,8 +44,12 @@ record Profile(BenchServer server, BenchOptions options, Path folder) {
                 "+jdk.ExecutionSample#period=2ms");
     }
 
-    /** Profiles a row that runs for a fixed time. */
     void write(BenchRow row, Workloads reprise) throws Exception {
+        if (row.kind() == BenchRow.Kind.BACKLOG) {
+            reprise.measure(row); // finds the size of a backlog that lasts for the window
+            reprise.observedBy(drain -> writeWhole(row.name(), drain)).measure(row);
+            return;
+        }
         startRecording();
         FutureTask<Activity> activity = new FutureTask<>(this::observe);
         new Thread(activity).start();

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
 
 /** The workloads that can be run against one broker. Not thread-safe. */
@@ -22,21 +23,38 @@ final class Workloads {
     private final BenchOptions options;
     private final Peer peer;
     private final Map<Traffic, Double> lastRates;
+    private final DrainObserver drainObserver;
     private final Set<String> usedQueues = new HashSet<>();
 
-    Workloads(BenchServer server, BenchOptions options, Peer peer) {
-        this(server, options, peer, new HashMap<>());
+    /** Runs the timed part of a backlog row, which follows the filling. */
+    interface DrainObserver {
+        Sample observe(Callable<Sample> drain) throws Exception;
     }
 
-    private Workloads(BenchServer server, BenchOptions options, Peer peer, Map<Traffic, Double> lastRates) {
+    Workloads(BenchServer server, BenchOptions options, Peer peer) {
+        this(server, options, peer, new HashMap<>(), Callable::call);
+    }
+
+    private Workloads(
+            BenchServer server,
+            BenchOptions options,
+            Peer peer,
+            Map<Traffic, Double> lastRates,
+            DrainObserver drainObserver) {
         this.server = server;
         this.options = options;
         this.peer = peer;
         this.lastRates = lastRates;
+        this.drainObserver = drainObserver;
     }
 
     Workloads withWindowDividedBy(int divisor) {
-        return new Workloads(server, options.withWindow(options.window().dividedBy(divisor)), peer, lastRates);
+        return new Workloads(
+                server, options.withWindow(options.window().dividedBy(divisor)), peer, lastRates, drainObserver);
+    }
+
+    Workloads observedBy(DrainObserver observer) {
+        return new Workloads(server, options, peer, lastRates, observer);
     }
 
     BenchServer server() {
@@ -161,13 +179,13 @@ final class Workloads {
                 * traffic.messagesPerCommit();
         server.setPaused(peer, queue, true);
         measureInServer(peer, "fill&count=" + count, traffic);
-        Sample sample = Sample.of(count, () -> {
+        Sample sample = drainObserver.observe(() -> Sample.of(count, () -> {
             server.setPaused(peer, queue, false);
             measureInServer(peer, "await&count=" + count, traffic);
             return Awaitility.await("the last commits")
                     .pollInterval(Duration.ofMillis(1))
                     .until(() -> server.depth(peer, queue), depth -> depth == 0);
-        });
+        }));
         lastRates.put(traffic, sample.perSecond());
         return sample;
     }
