@@ -59,14 +59,14 @@
     <version.roaringbitmap>1.8.0</version.roaringbitmap>
     <version.caffeine>3.3.1</version.caffeine>
     <version.prometheus>1.10.0</version.prometheus>
-    <version.qpid.jms>2.7.0</version.qpid.jms>
+    <version.qpid.jms>2.10.0</version.qpid.jms>
     <version.netty>4.2.22.Final</version.netty>
     <version.protonj2>1.5.0</version.protonj2>
     <!-- The bundled codec and the client of the tests. WildFly keeps its own Artemis -->
     <version.artemis>2.57.0</version.artemis>
-    <version.jandex>3.2.0</version.jandex>
+    <version.jandex>3.6.1</version.jandex>
     <version.picocli>4.7.7</version.picocli>
-    <version.slf4j>2.0.17</version.slf4j>
+    <version.slf4j>2.0.20</version.slf4j>
     <!-- What the server's HTTP is made of, for tests of broker-web without the server: as in version.wildfly -->
     <version.resteasy>6.2.15.Final</version.resteasy>
     <!-- The API by which a security domain is asked; the server has it. -->
