@@ -95,6 +95,9 @@ final class PausedBeans {
                     monitor.withdrawVoided(delivery);
                 }
             });
+        } else if (rule == null && !delivery.outage().isEmpty()) {
+            // The flow was closed before its first outage could enable probes.
+            delivery.verdict(FailureVerdict.UNCOUNTED);
         }
     }
 

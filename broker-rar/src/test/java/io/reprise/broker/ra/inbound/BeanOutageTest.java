@@ -52,7 +52,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @OverLink
 class BeanOutageTest {
     private final SettableClock clock = new SettableClock();
-    private final InMemoryBroker engine = InMemoryBroker.start(clock, settings -> settings);
+    private final InMemoryBroker engine = InMemoryBroker.start(clock, FullQueue::limitHeap);
 
     @RegisterExtension
     private final ObservedBroker broker = new ObservedBroker(engine);
@@ -141,38 +141,59 @@ class BeanOutageTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"one phase", "two phases", "outside the transaction"})
-    void aSendThatTheReserveRefusesCostsNoAttempt(String mode) throws Exception {
+    @CsvSource({
+        "spoolReservePercent, one phase", "spoolReservePercent, two phases", "spoolReservePercent, outside",
+        "backlogMemory, one phase", "backlogMemory, two phases", "backlogMemory, outside"
+    })
+    void aSendThatTheReserveOrTheHeapLimitRefusesCostsNoAttempt(String limit, String mode) throws Exception {
         VpnAdministration administration = broker.administration(Broker.DEFAULT_VPN);
-        administration.changeVpn(
-                administration.vpn().settings().with(Map.of("maxMsgSpoolUsage", 1, "spoolReservePercent", 10)), -1);
         vpn.createQueue("night");
+        FullQueue.fill(engine.vpn(), administration, "night", limit);
         spec.setRejectExceptions("java.lang.RuntimeException");
         try (XAJMSContext joined = factory().createXAContext();
                 JMSContext plain = factory().createContext()) {
-            assertThatThrownBy(() -> IntStream.range(0, 30).forEach(i -> sendLarge(plain)))
-                    .hasMessageContaining("spoolReservePercent");
             service = () -> {
                 if (mode.equals("two phases")) {
                     manager.getTransaction().enlistResource(new ForeignResource());
                 }
                 manager.getTransaction().enlistResource(joined.getXAResource());
-                sendLarge(mode.startsWith("outside") ? plain : joined);
+                // One message for each that is consumed would pass the heap's limit.
+                sendLarge(mode.equals("outside") ? plain : joined);
+                sendLarge(mode.equals("outside") ? plain : joined);
             };
 
             deployAndWait(2);
 
             assertThat(queue.waiting()).containsExactly("m0:0", "m1:0");
             assertThat(redelivered).startsWith(false).endsWith(true);
-            assertThat(activation().reason()).contains("no room", "vpn-spool-filling");
+            assertThat(activation().reason()).contains("no room", "heap-filling", "vpn-spool-filling");
             administration.messages(EndpointKind.QUEUE, "night").delete("");
             passMinute();
             passMinute();
             assertThat(queue.waiting()).isEmpty();
             assertThat(administration.messages(EndpointKind.QUEUE, "night").count())
-                    .isEqualTo(2);
+                    .isEqualTo(4);
             assertThat(activation().state()).isEqualTo(ActivationState.RUNNING);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "java.net.SocketException"})
+    void aRefusedSendCostsNoAttemptIfTheBeanIsPausedDuringTheDelivery(String outageExceptions) throws Exception {
+        vpn.createQueue("night");
+        FullQueue.fill(engine.vpn(), broker.administration(Broker.DEFAULT_VPN), "night", "spoolReservePercent");
+        spec.setOutageExceptions(outageExceptions);
+        try (JMSContext plain = factory().createContext()) {
+            service = () -> {
+                ((EndpointActivation) inbound.activations().get(0)).pause();
+                sendLarge(plain);
+            };
+
+            deployAndWait(1);
+        }
+
+        assertThat(redelivered).hasSize(1);
+        assertThat(queue.waiting()).containsExactly("m0:0");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.endpoint.EndpointName;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,11 +41,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("no-linked-rerun")
 class BeanSimulationTest {
     private static final int MESSAGES = 300;
+    private static final int REFUSED_MESSAGES = 6;
     private static final int GROUPS = 3;
     private static final int CALLS_PER_STEP = 25;
     private static final String VPN = Broker.DEFAULT_VPN;
 
-    private final InMemoryCluster cluster = InMemoryCluster.start(3);
+    private final InMemoryCluster cluster = InMemoryCluster.start(3, FullQueue::limitHeap);
 
     /** The bean's node, which no fault stops. */
     private final InMemoryCluster.Node node = cluster.node(1);
@@ -63,6 +65,13 @@ class BeanSimulationTest {
     private record Bean(boolean transacted, int sessions, int bound, boolean grouped) {
         boolean sendsFor(int number) {
             return transacted && number % 7 == 0;
+        }
+
+        Map<String, String> properties() {
+            return Map.of(
+                    "destinationLookup", "q",
+                    "maxSession", String.valueOf(sessions),
+                    "maxUnconfirmedMessages", String.valueOf(bound));
         }
     }
 
@@ -117,6 +126,43 @@ class BeanSimulationTest {
         awaitEmptyQueue();
 
         audit(bean, bean + " after a handover");
+    }
+
+    /** The queue allows one attempt, so any counted failure makes a dead letter. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aBeanWhoseSendsHaveNoRoomLosesNoMessageAndGoesOnOnceThereIsRoom(long seed) throws Exception {
+        Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+        String limit = (seed & 1) == 0 ? "backlogMemory" : "spoolReservePercent";
+        Bean bean = new Bean(true, (seed & 2) == 0 ? 1 : 3, 1 + random.nextInt(40), (seed & 4) == 0);
+        fillQueue(bean, REFUSED_MESSAGES, 1);
+        FullQueue.fill(node.vpn(), node.administration(), "out", limit);
+        Map<String, String> properties = new HashMap<>(bean.properties());
+        // Short intervals between probes need some outage exception. This one is never thrown.
+        properties.putAll(Map.of("failurePauseInterval", "10", "outageExceptions", "java.net.SocketException"));
+        EndpointActivation activation = adapter.deploy(true, properties, message -> {
+            int number = Integer.parseInt(message.getBody(String.class));
+            calls.add(number);
+            // More and larger messages than it consumes, which neither limit admits.
+            adapter.send("out", number + " ".repeat(10_000));
+            adapter.send("out", number + " ".repeat(10_000));
+        });
+
+        for (int step = 0; step < 4; step++) {
+            int target = calls.size() + 1 + random.nextInt(REFUSED_MESSAGES);
+            soon().until(() -> calls.size() >= target || count("q") < REFUSED_MESSAGES);
+            act(random.nextInt(2), activation, random);
+        }
+        String run = bean + " at " + limit + " after " + steps;
+        assertThat(count("q")).as(run).isEqualTo(REFUSED_MESSAGES);
+
+        node.administration().messages(EndpointKind.QUEUE, "out").delete("");
+        awaitEmptyQueue();
+        assertThat(count(EndpointName.DEAD_MESSAGE_QUEUE.text())).as(run).isZero();
+    }
+
+    private long count(String queue) {
+        return node.administration().messages(EndpointKind.QUEUE, queue).count();
     }
 
     private void awaitEmptyQueue() {
@@ -201,13 +247,17 @@ class BeanSimulationTest {
     }
 
     private void fillQueue(Bean bean) {
+        fillQueue(bean, MESSAGES, 0);
+    }
+
+    private void fillQueue(Bean bean, int messages, int maxRedelivery) {
         String type = bean.grouped() ? "grouped" : "exclusive";
         node.administration()
                 .createEndpoint(
-                        EndpointKind.QUEUE, "q", ScriptedBean.queue(type).with(Map.of("maxRedelivery", 0)), List.of());
+                        EndpointKind.QUEUE, "q", ScriptedBean.queue(type).with(Map.of("maxRedelivery", maxRedelivery)), List.of());
         node.administration().createEndpoint(EndpointKind.QUEUE, "out", ScriptedBean.queue("plain"), List.of());
         WorkUnit unit = new WorkUnit();
-        for (int number = 0; number < MESSAGES; number++) {
+        for (int number = 0; number < messages; number++) {
             MessageBuilder message = Message.to(TopicName.queueTopic("q")).text(String.valueOf(number));
             unit.publish((bean.grouped() ? message.property("JMSXGroupID", "g" + number % GROUPS) : message).build());
         }
@@ -215,11 +265,7 @@ class BeanSimulationTest {
     }
 
     private EndpointActivation deploy(Bean bean) throws Exception {
-        Map<String, String> properties = Map.of(
-                "destinationLookup", "q",
-                "maxSession", String.valueOf(bean.sessions()),
-                "maxUnconfirmedMessages", String.valueOf(bean.bound()));
-        return adapter.deploy(bean.transacted(), properties, message -> {
+        return adapter.deploy(bean.transacted(), bean.properties(), message -> {
             mostRunning.accumulateAndGet(running.incrementAndGet(), Math::max);
             try {
                 allowedCalls.acquire();

@@ -90,7 +90,7 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
                         .ifPresent(connection -> connection.end(Codecs.CONNECTION_END.read(frame)));
             case ENABLE_PROBES -> flows.find(id).ifPresent(flow -> flow.enableProbes(Codecs.PAUSE_POLICY.read(frame)));
             case MARK_OUTAGE ->
-                flows.find(id).ifPresent(flow -> flow.probing().markOutage(frame.readVarLong(), frame.readString()));
+                flowOfDelivery(id).ifPresent(flow -> flow.probing().markOutage(frame.readVarLong(), frame.readString()));
             case RESUME -> flows.find(id).ifPresent(HostedFlow::resume);
             case REPORT_COMMIT -> flows.find(id).ifPresent(flow -> flow.reportUnfinishedCommit(frame.readString()));
             case CLOSE_SESSION -> sessions.release(id);
@@ -211,6 +211,15 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
                 .map(session -> session.presentAll(handles))
                 .orElse(Set.of());
         handles.forEach(handle -> Codecs.FLAG.write(answer, presented.contains(handle)));
+    }
+
+    /** Also finds a flow that has been unbound while one of its deliveries was running. */
+    private Optional<HostedFlow> flowOfDelivery(long flowId) {
+        return flows.find(flowId)
+                .or(() -> byHandle.values().stream()
+                        .map(session -> session.flow)
+                        .filter(flow -> flow.id() == flowId)
+                        .findAny());
     }
 
     private Optional<HostedSession> sessionOf(long handle) {
