@@ -29,6 +29,15 @@ public record Reserve(long quotaBytes, long percent) {
         return (unreservedBytes() + quotaBytes) / 2;
     }
 
+    long reservedBytes() {
+        return quotaBytes - unreservedBytes();
+    }
+
+    /** Returns the usage at which the last tenth of the reserve begins. Only endpoints that hold little may ever use that part. */
+    long lastTenthFromBytes() {
+        return quotaBytes - reservedBytes() / 10;
+    }
+
     /** Returns the size of the largest message that the reserve lets an endpoint add. The caller checks the quota itself. */
     long maxMessageBytes(long usedBytes, long heldBytes) {
         boolean holdsLittle = heldBytes * FREE_PER_HELD <= Math.max(0, quotaBytes - usedBytes);

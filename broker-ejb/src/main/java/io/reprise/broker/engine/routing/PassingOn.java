@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.routing;
 
+import io.reprise.broker.engine.commit.AdmissionCheck.Rejection;
+import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.room.Room;
 import java.util.HashSet;
@@ -8,16 +10,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a work unit that acknowledges messages add to endpoints that {@link Room} refuses, provided that it adds nothing overall. That is known only
+ * Lets a work unit that acknowledges messages add to endpoints that {@link Room} refuses, provided that it adds little overall. That is known only
  * after its last message, so the refusals are noted until then. Used only by the committer thread.
  */
 final class PassingOn {
+    private final List<AckRef> acknowledged;
     private final Set<Long> targetIds = new HashSet<>(0);
     private boolean needsQuota;
     private boolean needsHeap;
 
+    PassingOn(List<AckRef> acknowledged) {
+        this.acknowledged = acknowledged;
+    }
+
     /** Notes the reasons for which an endpoint would refuse a message. Either may be null. */
-    void waive(long endpointId, @Nullable String byReserve, @Nullable String byHeap) {
+    void waive(long endpointId, @Nullable Rejection byReserve, @Nullable Rejection byHeap) {
         if (byReserve != null || byHeap != null) {
             targetIds.add(endpointId);
             needsQuota |= byReserve != null;
@@ -25,12 +32,19 @@ final class PassingOn {
         }
     }
 
-    /** The parameters are the unit's net change to all endpoints. */
-    boolean isAllowed(long addedMessages, long addedBytes, Room room) {
-        return (!needsQuota || addedBytes <= 0) && (!needsHeap || (addedMessages <= 0 && room.hasHeapForPassingOn()));
+    /** The counts are the unit's net change to all endpoints. */
+    boolean isAllowed(long addedMessages, long addedBytes, Draft draft, Room room) {
+        return (!needsQuota || addedBytes <= 0 || mayGrowBy(addedBytes, draft, room))
+                && (!needsHeap || (addedMessages <= 0 && room.hasHeapForPassingOn()));
     }
 
-    void record(List<AckRef> acknowledged, Room room) {
+    /** A consumer that forwards a message usually adds something, such as a property. One that doubles its input is a sender like any other. */
+    private boolean mayGrowBy(long addedBytes, Draft draft, Room room) {
+        return addedBytes < acknowledged.stream().mapToLong(AckRef::sizeBytes).sum()
+                && room.leavesLastTenth(draft.addedBytes() + addedBytes);
+    }
+
+    void record(Room room) {
         for (long targetId : targetIds) {
             acknowledged.stream()
                     .mapToLong(AckRef::endpointId)

@@ -94,7 +94,7 @@ final class PublishPlanner {
                         acknowledged,
                         transacted,
                         draft,
-                        acknowledged.isEmpty() ? null : new PassingOn());
+                        acknowledged.isEmpty() ? null : new PassingOn(acknowledged));
     }
 
     /** @param passingOn null if each refusal for lack of room applies */
@@ -115,7 +115,7 @@ final class PublishPlanner {
             }
             planned.add(next);
         }
-        if (passingOn != null && !passingOn.isAllowed(totals.allMessages, totals.allBytes, room)) {
+        if (passingOn != null && !passingOn.isAllowed(totals.allMessages, totals.allBytes, draft, room)) {
             return plan(sender, messages, acknowledged, transacted, draft, null);
         }
         RoutingDecision repeated = totals.keys.checkRepeatedTransaction(planned);
@@ -132,7 +132,7 @@ final class PublishPlanner {
         }
         totals.skipped.forEach(Runnable::run);
         if (passingOn != null) {
-            passingOn.record(acknowledged, room);
+            passingOn.record(room);
         }
         return planned;
     }
@@ -381,8 +381,7 @@ final class PublishPlanner {
                 totals.tooBig = refusal;
             }
             totals.noteSkip(target, refusal.text().replace(endpoint.label() + " refused", "it refused"), draft);
-            boolean isDirect = !encoded.message().deliveryMode().isGuaranteed();
-            return recordRejection(target, isDirect ? refusal.silent() : refusal, encoded, totals);
+            return recordRejection(target, skips(refusal, encoded) ? refusal.silent() : refusal, encoded, totals);
         }
         if (lastValue != null) {
             lastValues.put(target, lastValue);
@@ -407,12 +406,11 @@ final class PublishPlanner {
             UnitTotals totals) {
         long id = endpoint.id();
         Draft.EndpointDelta added = draft.added(id);
-        long addedBytes = added.bytes + totals.bytes(id);
         Rejection refusal = AdmissionCheck.checkPublish(
                 endpoint,
                 endpointState,
                 added.messages + totals.messages(id),
-                addedBytes,
+                added.bytes + totals.bytes(id),
                 overflow.limitBytes(endpoint, endpointState, added.bytes),
                 freeVpnBytes(draft, totals) - placedBytes,
                 encoded);
@@ -424,24 +422,48 @@ final class PublishPlanner {
                             refusal.text() + room.remedies().forQuota())
                     : refusal;
         }
+        return checkRoom(endpoint, endpointState, encoded, placedBytes, draft, totals);
+    }
+
+    /** Returns null unless the VPN's reserve or the heap's limit keeps the message from the endpoint. */
+    private @Nullable Rejection checkRoom(
+            EndpointConfig endpoint,
+            EndpointState endpointState,
+            EncodedMessage encoded,
+            long placedBytes,
+            Draft draft,
+            UnitTotals totals) {
+        long id = endpoint.id();
+        int sizeBytes = encoded.sizeBytes();
+        Draft.EndpointDelta added = draft.added(id);
+        long addedBytes = added.bytes + totals.bytes(id);
+        long addedToEndpoint = addedBytes + added.deadLetterBytes;
+        long addedToVpn = draft.addedBytes() + totals.allBytes + placedBytes;
         // A message needs no room if it takes the place of one that the unit replaces or acknowledges on this endpoint.
         long freedBytes =
                 endpoint.settings().isLastValueQueue() ? endpointState.sizeBytes() + addedBytes : -totals.bytes(id);
-        String byReserve = freedBytes >= encoded.sizeBytes()
+        Rejection byReserve = freedBytes >= sizeBytes
                 ? null
-                : room.checkReserve(
-                        id,
-                        encoded.sizeBytes(),
-                        addedBytes + added.deadLetterBytes,
-                        draft.addedBytes() + totals.allBytes + placedBytes);
-        String byHeap = totals.messages(id) >= 0 ? room.checkHeap(id) : null;
+                : AdmissionCheck.forLackOfRoom(endpoint, room.checkReserve(id, sizeBytes, addedToEndpoint, addedToVpn));
+        if (skips(byReserve, encoded) && room.sparesInReserve(id, sizeBytes, addedToEndpoint, addedToVpn)) {
+            byReserve = null;
+        }
+        Rejection byHeap =
+                totals.messages(id) < 0 ? null : AdmissionCheck.forLackOfHeap(endpoint, room.checkHeap(id), encoded);
+        if (skips(byHeap, encoded) && room.sparesOnHeap(id)) {
+            byHeap = null;
+        }
         if (totals.passingOn != null) {
             totals.passingOn.waive(id, byReserve, byHeap);
             return null;
         }
-        return byReserve == null
-                ? AdmissionCheck.forLackOfHeap(endpoint, byHeap, encoded)
-                : AdmissionCheck.forLackOfRoom(endpoint, byReserve);
+        return byReserve == null ? byHeap : byReserve;
+    }
+
+    /** Returns whether there is a refusal of which the sender would not learn. */
+    private static boolean skips(@Nullable Rejection refusal, EncodedMessage encoded) {
+        return refusal != null
+                && !(refusal.toSender() && encoded.message().deliveryMode().isGuaranteed());
     }
 
     private int partition(EndpointConfig endpoint, Message message) {

@@ -1,17 +1,25 @@
 package io.reprise.broker.engine.room;
 
+import static io.reprise.broker.model.endpoint.EndpointKind.TOPIC_ENDPOINT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.management.RouteView;
+import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.memory.SharedRoom;
+import io.reprise.broker.model.topic.TopicName;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The work that may go on at a limit cannot take all the room, and the small queue keeps working. */
@@ -95,6 +103,91 @@ class MarginTest extends RoomFixture {
                 .publish(limit.to(ORDERS).build());
 
         assertThatThrownBy(broker.vpn.commit(unit)::orThrow).hasMessageContaining("queue 'invoices' refused");
+    }
+
+    /** Replaces each message of a queue with another, until that is refused. */
+    private Rejected passOnUntilRefused(String queue, MessageBuilder result) {
+        DeliverySession session = broker.consume(queue);
+        for (long left = broker.spooled(queue); left > 0; left--) {
+            WorkUnit unit = WorkUnit.acknowledging(TestVpn.next(session)).publish(result.build());
+            if (broker.vpn.commit(unit) instanceof Rejected rejected) {
+                return rejected;
+            }
+        }
+        throw new AssertionError("No transaction was refused");
+    }
+
+    @Test
+    void passingOnEndsAtTwiceTheLimitOfTheHeap() {
+        send(10_000, 500, message(ORDERS, 10));
+
+        // A message with a group takes several times the heap of one without.
+        Rejected refusal = passOnUntilRefused(ORDERS, message(STALLED, 10).property("JMSXGroupID", "k"));
+
+        assertThat(refusal.text()).startsWith("queue 'invoices' refused").contains(SharedRoom.HEAP_USED_UP);
+        assertThat(usage().memory().keptBytes()).isBetween(2 * LIMIT_BYTES, 2 * LIMIT_BYTES + 1_000);
+        assertSmallQueueWorks();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7500,990000", "10000,900000"})
+    void aConsumerThatEnlargesItsMessagesLeavesRoomForTheSmallQueue(int resultBytes, long endBytes) {
+        send(170, 1, message(ORDERS, 5_000));
+
+        Rejected refusal = passOnUntilRefused(ORDERS, message(STALLED, resultBytes));
+
+        assertThat(refusal.text()).startsWith("queue 'invoices' refused").contains(SharedRoom.RESERVED);
+        assertThat(usage().sizeBytes()).isBetween(endBytes, endBytes + 30_000).isLessThanOrEqualTo(990_000);
+        assertSmallQueueWorks();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,990000", "false,900000"})
+    void aSubscriptionIsSkippedInTheEndOfTheReserveOrIfItHoldsMuch(boolean besideStalled, long endBytes) {
+        subscribeOffline();
+        if (besideStalled) {
+            fill(i -> message(STALLED, 5_000));
+        }
+
+        assertThat(send(200, 1, message(OFFLINE, 5_000))).isEqualTo(200);
+
+        assertThat(usage().sizeBytes()).isEqualTo(endBytes);
+        assertThat(alarm(AlarmCode.MESSAGES_DISCARDED)).contains(SharedRoom.RESERVED);
+        assertSmallQueueWorks();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,3000,110", "false,30000,100"})
+    void subscriptionsAreSkippedATenthBeyondTheLimitOfTheHeapOrIfTheyHoldMuch(
+            boolean besideStalled, int count, long endPercent) {
+        subscribeOffline();
+        if (besideStalled) {
+            broker.createTopicEndpoint("second", EndpointSettings.clientCreated(TOPIC_ENDPOINT), OFFLINE);
+            send(4_000, 20, Limit.HEAP.to(STALLED));
+        }
+
+        send(count, 100, message(OFFLINE, 10).deliveryMode(DeliveryMode.NON_PERSISTENT));
+
+        assertThat(usage().memory().keptBytes() * 100 / LIMIT_BYTES).isBetween(endPercent, endPercent + 1);
+        assertThat(alarm(AlarmCode.MESSAGES_DISCARDED)).contains(SharedRoom.HEAP_USED_UP);
+        assertSmallQueueWorks();
+    }
+
+    @Test
+    void aRouteTestSaysWhetherASubscriptionInTheReserveGetsTheMessage() {
+        subscribeOffline();
+        fill(i -> message(STALLED, 5_000));
+
+        send(10, 1, message(OFFLINE, 5_000));
+        assertThat(routeToSubscription()).isEqualTo(RouteView.Outcome.RECEIVES);
+
+        send(10, 1, message(OFFLINE, 5_000));
+        assertThat(routeToSubscription()).isEqualTo(RouteView.Outcome.REFUSES);
+    }
+
+    private RouteView.Outcome routeToSubscription() {
+        broker.awaitIdle();
+        return broker.administration.testRoute(TopicName.of(OFFLINE)).get(0).outcome();
     }
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.room;
 
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
+import static io.reprise.broker.model.endpoint.EndpointKind.TOPIC_ENDPOINT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.vpn.TestVpn;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 abstract class RoomFixture {
     static final String STALLED = "invoices";
     static final String SMALL = "alerts";
+    static final String OFFLINE = "events";
     static final String DMQ = EndpointName.DEAD_MESSAGE_QUEUE.text();
     static final Duration TTL = Duration.ofMinutes(1);
 
@@ -50,6 +52,16 @@ abstract class RoomFixture {
 
     final void createStalled(String queue) {
         broker.createQueue(queue, EndpointSettings.standard(QUEUE), queue);
+    }
+
+    /** Creates a durable subscription to its own name. By default, it is skipped when it has no room. */
+    void subscribeOffline() {
+        broker.createTopicEndpoint(OFFLINE, EndpointSettings.clientCreated(TOPIC_ENDPOINT), OFFLINE);
+    }
+
+    long storedOffline() {
+        broker.awaitIdle();
+        return broker.administration.endpointStatistics(TOPIC_ENDPOINT, OFFLINE).spooledMsgCount();
     }
 
     void change(String queue, Map<String, ?> attributes) {

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.BranchId;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Work that needs no more room, or makes some, goes on at the heap's limit and in the VPN's reserve. */
@@ -124,6 +126,48 @@ class WorkAtTheLimitTest extends RoomFixture {
         passOn(message(NIGHT, 100).property("JMSXGroupID", "customer").build(), xa);
 
         assertThat(broker.spooled(NIGHT)).isEqualTo(sent).isGreaterThan(2_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10200,false", "10200,true", "10900,false"})
+    void aConsumerThatAddsALittleToEachMessagePassesItsBacklogOnInTheReserve(int resultBytes, boolean xa) {
+        reserveATenthOf(10);
+        send(900, 1, message(STALLED, 10_000));
+
+        passOn(message(NIGHT, resultBytes).build(), xa);
+
+        assertThat(broker.spooled(NIGHT)).isEqualTo(900);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anOfflineSubscriptionMissesNothingInTheReserve(DeliveryMode mode) {
+        reserveATenthOf(10);
+        subscribeOffline();
+        send(900, 1, message(STALLED, 10_000));
+        Message event = message(OFFLINE, 10_000).deliveryMode(mode).build();
+
+        for (int i = 0; i < 80; i++) {
+            if (mode.isGuaranteed()) {
+                broker.publish(event).orThrow();
+            } else {
+                broker.vpn.live().publish(event);
+                broker.awaitIdle();
+                broker.publish("unrouted", "carries the promotion").orThrow();
+            }
+        }
+
+        assertThat(storedOffline()).isEqualTo(80);
+    }
+
+    @Test
+    void anOfflineSubscriptionMissesNoNonPersistentMessageAtTheLimitOfTheHeap() {
+        subscribeOffline();
+        send(4_000, 50, message(STALLED, 100).property("JMSXGroupID", "customer"));
+
+        long confirmed = send(1_000, 50, message(OFFLINE, 100).deliveryMode(DeliveryMode.NON_PERSISTENT));
+
+        assertThat(storedOffline()).isEqualTo(confirmed).isEqualTo(1_000);
     }
 
     private void passOn(Message result, boolean xa) {

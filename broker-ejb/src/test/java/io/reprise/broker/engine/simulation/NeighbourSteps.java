@@ -44,6 +44,10 @@ final class NeighbourSteps {
                         default -> new Operate(queue, choices.pick(Action.values()));
                     });
         }
+        steps.add(new ReserveSteps.FillSubscription());
+        if (choices.percent(30)) {
+            steps.add(new ReserveSteps.PassOn(STALLED.get(0), STALLED.get(1)));
+        }
         steps.add(new DrainAtLimit(STALLED));
         return steps;
     }

@@ -1,10 +1,14 @@
 package io.reprise.broker.engine.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.consumer.Outcome;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.testing.Samples;
 import io.reprise.broker.model.testing.Seeds;
 import java.util.ArrayList;
@@ -16,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** See docs/campaigns.md. */
@@ -57,6 +62,32 @@ class SimulationTest {
     void aSmallQueueWorksWhateverItsNeighboursHold() {
         run(NEIGHBOUR_RUNS, Trace.Mode.NEIGHBOUR_SINGLE);
         run(1, Trace.Mode.NEIGHBOUR_CLUSTER);
+    }
+
+    /** A random trace need not end at a limit. These do, with a backlog that waits, has expired, or is passed on. */
+    @ParameterizedTest
+    @CsvSource({
+        "10, backlogMemory, waits", "10, backlogMemory, expires", "10, backlogMemory, moves",
+        "3000, spoolReservePercent, waits", "3000, spoolReservePercent, expires", "3000, spoolReservePercent, moves"
+    })
+    void aBacklogDrainsFromEachLimit(int bodyBytes, String limit, String fate) {
+        Step isAtLimit = world -> assertThatThrownBy(world.connect(0, false)
+                        .commit(WorkUnit.publishing(TestVpn.message("a", "x".repeat(5_000))))::orThrow)
+                .hasMessageContaining(limit);
+        List<Step> steps = new ArrayList<>(List.of(
+                new NeighbourSteps.SetUp(5_000_000, 5_000_000),
+                new NeighbourSteps.Flood("a", bodyBytes, fate.equals("expires"), 0),
+                isAtLimit,
+                new ReserveSteps.FillSubscription()));
+        if (fate.equals("moves")) {
+            steps.add(new ReserveSteps.PassOn("a", "b"));
+            steps.add(world -> assertThat(
+                            world.monitor().messages(EndpointKind.QUEUE, "a").count())
+                    .isZero());
+        }
+        steps.add(new DrainAtLimit(List.of("a", "b")));
+
+        assertKeepsGuarantees(Trace.of(0, Trace.Mode.NEIGHBOUR_SINGLE, steps));
     }
 
     /** The random traces rarely have a backlog of both kinds. */

@@ -1,6 +1,5 @@
 package io.reprise.broker.ra.inbound;
 
-import io.reprise.broker.model.endpoint.EndpointName;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +8,7 @@ import io.reprise.broker.engine.fixture.ScriptedBean;
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -254,7 +254,10 @@ class BeanSimulationTest {
         String type = bean.grouped() ? "grouped" : "exclusive";
         node.administration()
                 .createEndpoint(
-                        EndpointKind.QUEUE, "q", ScriptedBean.queue(type).with(Map.of("maxRedelivery", maxRedelivery)), List.of());
+                        EndpointKind.QUEUE,
+                        "q",
+                        ScriptedBean.queue(type).with(Map.of("maxRedelivery", maxRedelivery)),
+                        List.of());
         node.administration().createEndpoint(EndpointKind.QUEUE, "out", ScriptedBean.queue("plain"), List.of());
         WorkUnit unit = new WorkUnit();
         for (int number = 0; number < messages; number++) {

@@ -31,8 +31,8 @@ final class FullQueue {
                 .text("x".repeat(ofHeap ? 1 : 10_000))
                 .build();
         WorkUnit unit = new WorkUnit().withPublishes(Collections.nCopies(ofHeap ? 2_000 : 1, message));
-        assertThatThrownBy(
-                        () -> IntStream.range(0, 100).forEach(i -> vpn.commit(unit).orThrow()))
+        assertThatThrownBy(() ->
+                        IntStream.range(0, 100).forEach(i -> vpn.commit(unit).orThrow()))
                 .hasMessageContaining(limit);
     }
 }

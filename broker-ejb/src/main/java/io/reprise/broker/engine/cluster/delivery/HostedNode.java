@@ -90,7 +90,8 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
                         .ifPresent(connection -> connection.end(Codecs.CONNECTION_END.read(frame)));
             case ENABLE_PROBES -> flows.find(id).ifPresent(flow -> flow.enableProbes(Codecs.PAUSE_POLICY.read(frame)));
             case MARK_OUTAGE ->
-                flowOfDelivery(id).ifPresent(flow -> flow.probing().markOutage(frame.readVarLong(), frame.readString()));
+                flowOfDelivery(id)
+                        .ifPresent(flow -> flow.probing().markOutage(frame.readVarLong(), frame.readString()));
             case RESUME -> flows.find(id).ifPresent(HostedFlow::resume);
             case REPORT_COMMIT -> flows.find(id).ifPresent(flow -> flow.reportUnfinishedCommit(frame.readString()));
             case CLOSE_SESSION -> sessions.release(id);
