@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.feature;
 
+import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.forwarding.SinceLevel;
@@ -92,7 +93,8 @@ public final class NodeApplications implements ApplicationServer.Registry {
                 throw new BrokerException(
                         ErrorCode.NOT_ALLOWED,
                         "The applications on " + String.join(", ", silentNodes)
-                                + " are unknown. Repeat this when each node has started or has left the cluster");
+                                + " are unknown. If a node is starting or leaving the cluster, repeat this afterwards."
+ + " Otherwise run 'reprise status', and look for the alarm " + AlarmCode.SERVER_HOOK_FAILED.slug());
             }
             return this;
         }

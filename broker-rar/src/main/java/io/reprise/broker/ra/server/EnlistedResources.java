@@ -125,7 +125,8 @@ public final class EnlistedResources {
                 : new StackTraceElement[0];
     }
 
-    static void probe(Transaction transaction) throws ReflectiveOperationException {
+    /** Throws if the server does not reveal its transactions' resources. */
+    public static void probe(Transaction transaction) throws ReflectiveOperationException {
         new ServerClass(provided(transaction).getClass()).requireMethods("getResources", "getDeferredThrowables");
         new ServerClass(Class.forName("org.jboss.tm.XAResourceWrapper")).requireMethods("getJndiName", "getResource");
         Class.forName("org.jboss.tm.LastResource");

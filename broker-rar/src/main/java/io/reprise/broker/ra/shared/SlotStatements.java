@@ -1,5 +1,8 @@
 package io.reprise.broker.ra.shared;
 
+import io.reprise.broker.model.spi.management.ServerHooks;
+import io.reprise.broker.model.spi.management.ServerHook;
+import jakarta.transaction.Transaction;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -98,17 +101,14 @@ final class SlotStatements {
         Proof proof = null;
         String reached = "";
         try (Connection connection = dataSource.getConnection()) {
-            List<String> names = EnlistedResources.names(manager.getTransaction());
-            if (connection.getAutoCommit() || names.size() != 1) {
-                throw new UnusableException("its connections do not take part in JTA transactions; set jta=true", null);
-            }
+            String name = resourceName(connection, manager.getTransaction());
             reached = " (it reaches " + serverOf(connection) + ")";
-            boolean xa = !EnlistedResources.isNonXa(manager.getTransaction(), names.get(0));
+            boolean xa = !EnlistedResources.isNonXa(manager.getTransaction(), name);
             if (!call(connection, guard.nextCheck(xa), lease)) {
                 throw new UnusableException(
                         "it does not find the broker's slot, so it uses another database server" + reached, null);
             }
-            proof = new Proof(names.get(0), xa, new ServerPool(dataSource).missingValidation());
+            proof = new Proof(name, xa, new ServerPool(dataSource).missingValidation());
             return proof;
         } catch (SQLException e) {
             throw new UnusableException(
@@ -120,6 +120,22 @@ final class SlotStatements {
                 manager.rollback();
             }
         }
+    }
+
+    /** Returns the name of a transaction's only resource, which the connection should have enlisted. */
+    static String resourceName(Connection connection, Transaction transaction) throws UnusableException, SQLException {
+        if (connection.getAutoCommit()) {
+            throw new UnusableException("its connections do not take part in JTA transactions; set jta=true", null);
+        }
+        List<String> names = EnlistedResources.names(transaction);
+        if (names.size() == 1) {
+            return names.get(0);
+        }
+        throw new UnusableException(
+                ServerHooks.failureOf(() -> EnlistedResources.probe(transaction))
+                        .map(cause -> "the hook " + ServerHook.TRANSACTION_RESOURCES.slug() + " has failed on this server: " + cause)
+                        .orElse("the server does not name it among a transaction's resources; it needs jta=true and, with XA, wrap-xa-resource=true"),
+                null);
     }
 
     /** Returns the server's own host name and port. The datasource's URL may contain a password. */

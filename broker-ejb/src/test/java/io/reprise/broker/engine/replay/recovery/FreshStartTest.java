@@ -179,7 +179,7 @@ class FreshStartTest extends RecoveryFixture {
         server().booting = true;
 
         assertThatThrownBy(() -> points().create(pointOf("shop.war").replacing()))
-                .hasMessageContaining("are unknown");
+                .hasMessageContainingAll("are unknown", "repeat this", "server-hook-failed");
         assertThatThrownBy(() -> recoveries().redo(id, RecoveryOptions.DEFAULT)).hasMessageContaining("are unknown");
         assertThat(recoveries().begin(from("app")).state()).isEqualTo(RecoveryState.STOPPING);
     }
