@@ -1,10 +1,10 @@
 package io.reprise.broker.engine.feature;
 
-import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.spi.management.ApplicationServer;
 import io.reprise.broker.model.spi.management.DeployedApplication;
 import io.reprise.broker.model.work.Uninterruptibly;
@@ -94,7 +94,8 @@ public final class NodeApplications implements ApplicationServer.Registry {
                         ErrorCode.NOT_ALLOWED,
                         "The applications on " + String.join(", ", silentNodes)
                                 + " are unknown. If a node is starting or leaving the cluster, repeat this afterwards."
- + " Otherwise run 'reprise status', and look for the alarm " + AlarmCode.SERVER_HOOK_FAILED.slug());
+                                + " Otherwise run 'reprise status', and look for the alarm "
+                                + AlarmCode.SERVER_HOOK_FAILED.slug());
             }
             return this;
         }

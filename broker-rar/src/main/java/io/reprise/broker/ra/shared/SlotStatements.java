@@ -1,8 +1,5 @@
 package io.reprise.broker.ra.shared;
 
-import io.reprise.broker.model.spi.management.ServerHooks;
-import io.reprise.broker.model.spi.management.ServerHook;
-import jakarta.transaction.Transaction;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -10,6 +7,8 @@ import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.management.ServerHook;
+import io.reprise.broker.model.spi.management.ServerHooks;
 import io.reprise.broker.ra.environment.ServerTransactions;
 import io.reprise.broker.ra.server.EnlistedResources;
 import io.reprise.broker.ra.server.ServerPool;
@@ -18,6 +17,7 @@ import jakarta.transaction.HeuristicRollbackException;
 import jakarta.transaction.NotSupportedException;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.SystemException;
+import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -133,8 +133,10 @@ final class SlotStatements {
         }
         throw new UnusableException(
                 ServerHooks.failureOf(() -> EnlistedResources.probe(transaction))
-                        .map(cause -> "the hook " + ServerHook.TRANSACTION_RESOURCES.slug() + " has failed on this server: " + cause)
-                        .orElse("the server does not name it among a transaction's resources; it needs jta=true and, with XA, wrap-xa-resource=true"),
+                        .map(cause -> "the hook " + ServerHook.TRANSACTION_RESOURCES.slug()
+                                + " has failed on this server: " + cause)
+                        .orElse(
+                                "the server does not name it among a transaction's resources; it needs jta=true and, with XA, wrap-xa-resource=true"),
                 null);
     }
 

@@ -26,6 +26,8 @@ class SlotStatementsTest {
 
     private static <T> T answering(Class<T> type, Object answer) {
         return type.cast(Proxy.newProxyInstance(
-                SlotStatementsTest.class.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> answer));
+                SlotStatementsTest.class.getClassLoader(),
+                new Class<?>[] {type},
+                (proxy, method, arguments) -> answer));
     }
 }

@@ -2,13 +2,19 @@ package io.reprise.broker.it.portable;
 
 import io.reprise.broker.it.fixture.SpringLibraries;
 import io.reprise.broker.it.portable.comparison.ComparisonServlet;
+import io.reprise.broker.it.portable.comparison.UserScenarios;
+import io.reprise.broker.it.server.ApplicationUser;
 import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.setup.ShippedServer;
+import io.reprise.broker.it.suite.RepriseClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import org.jboss.dmr.ModelNode;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 
 /**
@@ -26,9 +32,16 @@ final class Comparison {
                 .addPackage(ComparisonServlet.class.getPackage())
                 .addAsLibraries(SpringLibraries.withCamel());
         if (broker.equals("artemis")) {
-            application.addClass(FactoryOnArtemis.class);
+            application.addClass(FactoryOnArtemis.class).setWebXML(describedFactory("""
+                    <property><name>connectors</name><value>in-vm</value></property>"""));
         } else {
-            application.addClass(FactoryOnReprise.class).setManifest(Archives.ADAPTER_MANIFEST);
+            application
+                    .addClass(FactoryOnReprise.class)
+                    .setManifest(Archives.ADAPTER_MANIFEST)
+                    .setWebXML(describedFactory("""
+                    <resource-adapter>broker-ear.ear#broker-rar.rar</resource-adapter>
+                    <user/><password/><client-id/>
+                    <property><name>connectionMode</name><value>managed</value></property>"""));
         }
         try (ServerManagement management = ShippedServer.management()) {
             management.deploy(application);
@@ -40,6 +53,38 @@ final class Comparison {
                 management.undeploy(application.getName());
             }
         }
+    }
+
+    private static StringAsset describedFactory(String elements) {
+        return new StringAsset("""
+                <web-app xmlns="https://jakarta.ee/xml/ns/jakartaee" version="6.0">
+                  <jms-connection-factory><name>java:app/comparison/described</name>%s</jms-connection-factory>
+                </web-app>""".formatted(elements));
+    }
+
+    /** Adds the restricted user to the server, with its one right on Artemis. */
+    static void addRestrictedUser(ServerManagement management) {
+        RemoteClient.addUser(
+                management, new ApplicationUser(UserScenarios.USER, UserScenarios.PASSWORD, List.of("reprise-client")));
+        String match = "jms.queue." + UserScenarios.OPEN_QUEUE;
+        management.call(RemoteClient.add("security-setting", match));
+        ModelNode role = RemoteClient.add("security-setting", match, "role", "reprise-client");
+        role.get("send").set(true);
+        management.call(role);
+    }
+
+    /** Gives the restricted user the same right on Reprise. */
+    static void restrictUser(RepriseClient broker) {
+        broker.configure(
+                "POST", "aclProfiles", Map.of("aclProfileName", "replies", "clientConnectDefaultAction", "allow"));
+        broker.configure(
+                "POST",
+                "aclProfiles/replies/publishTopicExceptions",
+                Map.of("publishTopicException", "#P2P/QUE/" + UserScenarios.OPEN_QUEUE));
+        broker.configure(
+                "POST",
+                "clientUsernames",
+                Map.of("clientUsername", UserScenarios.USER, "aclProfileName", "replies", "enabled", true));
     }
 
     static List<String> onArtemis() throws IOException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.setup.ShippedServer;
 import java.io.IOException;
+import java.util.List;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,6 +25,31 @@ class OnArtemisIT extends PortableApplications {
     @Override
     long messageCount(String queue) {
         return ShippedServer.artemisCounter(queue, "messages-added");
+    }
+
+    @Override
+    String deliveryAfterACrash() {
+        return "redelivered false, count 1";
+    }
+
+    @Test
+    void plainBeanReachesAGoodMessageBehindBadOnes() throws Exception {
+        try (FailingApplication failing = new FailingApplication()) {
+            failing.sendBacklog("plain");
+
+            failing.awaitBacklog("plain");
+        }
+    }
+
+    @Test
+    void deadLetterIsOfferedAgainWhateverItsBeanThrows() throws Exception {
+        try (FailingApplication failing = new FailingApplication()) {
+            for (String name : List.of("rejected", "failed")) {
+                failing.causeDeadLetter(name);
+
+                failing.awaitOfferedUntilHandled(name);
+            }
+        }
     }
 
     @Test

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 @RunAsClient
 class OnRepriseIT extends PortableApplications implements DeclarationCases, LoginCases {
     private static final int RELOADS = 50;
+    private static final String DEAD_LETTERS = "#DEAD_MSG_QUEUE";
     private static final Duration ALARM_TIMEOUT = Duration.ofSeconds(30);
     private static final String[] BRIDGE = {
         "-Dreprise.bridge.name=parcels", "-Dreprise.bridge.queue=java:/queue/parcels"
@@ -83,8 +84,50 @@ class OnRepriseIT extends PortableApplications implements DeclarationCases, Logi
         return broker.depth(queue) + broker.statistic(queue, "acknowledgedMsgs");
     }
 
+    @Override
+    String deliveryAfterACrash() {
+        return "redelivered true, count 2";
+    }
+
+    @Test
+    void plainBeanIsSlowedDownByBadMessagesAndItsQueueSaysSo() throws Exception {
+        RepriseClient broker = Installation.client();
+        try (FailingApplication failing = new FailingApplication()) {
+            failing.sendBacklog("plain");
+
+            await().atMost(ALARM_TIMEOUT)
+                    .untilAsserted(
+                            () -> assertThat(Installation.get("SEMP/v2/monitor/msgVpns/default/queues/failing.plain")
+                                            .body())
+                                    .contains("one attempt a second", "outageExceptions", "rejectExceptions"));
+            assertThat(broker.statistic("failing.plain", "acknowledgedMsgs"))
+                    .as("good messages")
+                    .isZero();
+        }
+        broker.purge("failing.plain");
+    }
+
+    @Test
+    void deadLetterIsHeldIfItsBeanRejectsItAndOtherwiseOfferedAgain() throws Exception {
+        RepriseClient broker = Installation.client();
+        broker.purge(DEAD_LETTERS);
+        try (FailingApplication failing = new FailingApplication()) {
+            failing.causeDeadLetter("rejected");
+            await().atMost(ALARM_TIMEOUT)
+                    .until(() -> !broker.alarms("messages-held").isEmpty());
+            failing.causeDeadLetter("failed");
+
+            failing.awaitOfferedUntilHandled("failed");
+            failing.awaitOfferedOnce("rejected");
+        }
+        await().atMost(ALARM_TIMEOUT).until(() -> broker.depth(DEAD_LETTERS) == 1);
+        assertThat(broker.purge(DEAD_LETTERS)).isOne();
+    }
+
     @Test
     void anApplicationObservesOnlyTheListedDifferencesFromArtemis() throws Exception {
+        Comparison.restrictUser(Installation.client());
+
         assertThat(Comparison.observe("reprise")).containsExactlyElementsOf(Comparison.onReprise());
     }
 

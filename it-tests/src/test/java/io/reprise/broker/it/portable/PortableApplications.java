@@ -86,6 +86,9 @@ abstract class PortableApplications implements ServerSettingsCases, MessageKeyCa
     /** Returns the number of messages that the broker under test has routed through the queue. */
     abstract long messageCount(String queue);
 
+    /** Returns how the broker under test presents a message whose first delivery a crash interrupted. */
+    abstract String deliveryAfterACrash();
+
     @BeforeEach
     void startOnce() {
         if (controller.isStarted(CONTAINER)) {
@@ -95,6 +98,8 @@ abstract class PortableApplications implements ServerSettingsCases, MessageKeyCa
         try (ServerManagement management = ShippedServer.management()) {
             serverStarted(management);
             RemoteClient.configure(management);
+            Comparison.addRestrictedUser(management);
+            FailingApplication.configure(management);
             ModelNode add = Operations.createAddOperation(Operations.createAddress(
                     "subsystem", "messaging-activemq", "server", "default", "jms-queue", "jobs"));
             add.get("entries").add("java:/jms/queue/jobs");
@@ -178,6 +183,15 @@ abstract class PortableApplications implements ServerSettingsCases, MessageKeyCa
     }
 
     @Test
+    void beanThatNamesItsOutagesReachesAGoodMessageBehindBadOnes() throws Exception {
+        try (FailingApplication failing = new FailingApplication()) {
+            failing.sendBacklog("naming");
+
+            failing.awaitBacklog("naming");
+        }
+    }
+
+    @Test
     void applicationsSurviveRedeployment() throws Exception {
         APPLICATIONS.forEach(deployer::undeploy);
         APPLICATIONS.forEach(deployer::deploy);
@@ -193,9 +207,16 @@ abstract class PortableApplications implements ServerSettingsCases, MessageKeyCa
     }
 
     @Test
-    void applicationsSurviveColdStart() throws Exception {
-        controller.stop(CONTAINER);
-        controller.start(CONTAINER);
+    void applicationsSurviveAKillAndGetTheInterruptedMessageAgain() throws Exception {
+        try (FailingApplication failing = new FailingApplication()) {
+            failing.beginEndlessDelivery();
+
+            ShippedServer.killRunning();
+            controller.stop(CONTAINER);
+            controller.start(CONTAINER);
+
+            failing.awaitEndlessDelivery(deliveryAfterACrash());
+        }
 
         assertAllApplicationsWork();
         divertsCopyAndMoveMessages();

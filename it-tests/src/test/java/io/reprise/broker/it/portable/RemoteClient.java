@@ -59,23 +59,27 @@ public enum RemoteClient {
         this.jar = jar;
     }
 
-    /** Adds the user and the destinations to the {@link ShippedServer}. The stock role may not subscribe durably, so one topic allows that. */
-    static void configure(ServerManagement management) {
+    static void addUser(ServerManagement management, ApplicationUser user) {
         try {
             Path folder = ShippedServer.HOME.resolve("standalone/configuration");
             Files.writeString(
                     folder.resolve("application-roles.properties"),
-                    "\n" + GUEST.rolesLine() + "\n",
+                    "\n" + user.rolesLine() + "\n",
                     StandardOpenOption.APPEND);
             Files.writeString(
                     folder.resolve("application-users.properties"),
-                    "\n" + GUEST.userLine() + "\n",
+                    "\n" + user.userLine() + "\n",
                     StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         management.call(Operations.createOperation(
                 "load", Operations.createAddress("subsystem", "elytron", "properties-realm", "ApplicationRealm")));
+    }
+
+    /** Adds the user and the destinations to the {@link ShippedServer}. The stock role may not subscribe durably, so one topic allows that. */
+    static void configure(ServerManagement management) {
+        addUser(management, GUEST);
         Map.of("jms-queue", RemoteProgram.QUEUE, "jms-topic", RemoteProgram.TOPIC)
                 .forEach((type, name) -> {
                     ModelNode add = add(type, name);

@@ -139,6 +139,16 @@ public final class ShippedServer implements AutoCloseable {
         }
     }
 
+    /** Kills the JVM of the running server, whoever started it, and waits for its end. */
+    public static void killRunning() {
+        ProcessHandle process;
+        try (ServerManagement management = management()) {
+            process = ProcessHandle.of(processId(management)).orElseThrow();
+        }
+        process.destroyForcibly();
+        await().atMost(TIMEOUT).until(() -> !process.isAlive());
+    }
+
     private static long processId(ServerManagement management) {
         ModelNode runtime = Operations.createAddress("core-service", "platform-mbean", "type", "runtime");
         String pidAndHost = management

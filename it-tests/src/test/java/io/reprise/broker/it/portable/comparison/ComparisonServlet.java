@@ -38,7 +38,8 @@ public class ComparisonServlet extends ScenarioServlet {
                 new SizeScenarios(),
                 new SpringScenarios(),
                 new CamelScenarios(),
-                new FactoryScenarios())) {
+                new FactoryScenarios(),
+                new UserScenarios())) {
             group.printTo(out);
         }
     }

@@ -11,14 +11,26 @@ import jakarta.jms.TopicConnection;
 import jakarta.jms.TopicConnectionFactory;
 import jakarta.jms.TopicSession;
 import jakarta.jms.TopicSubscriber;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
-/** The server's pooled factory, and one that the application defines. */
+/** The server's pooled factory, and those that the application defines. */
 final class FactoryScenarios extends Scenarios {
+    /** Returns the factories by the names that the observations use. */
+    static Map<String, ConnectionFactory> factories() {
+        Map<String, ConnectionFactory> factories = new LinkedHashMap<>();
+        factories.put("pooled factory", lookUp("java:/JmsXA"));
+        factories.put("own factory", lookUp("java:app/comparison/own"));
+        factories.put("factory in web.xml", lookUp("java:app/comparison/described"));
+        return factories;
+    }
+
     @Override
     void run() {
-        for (ConnectionFactory each : List.<ConnectionFactory>of(pooled, lookUp("java:app/comparison/own"))) {
-            String kind = each == pooled ? "pooled factory, " : "own factory, ";
+        observe("own topic factory, topic handles", () -> topicHandles(lookUp("java:app/comparison/topics")));
+        factories().forEach((name, each) -> {
+            String kind = name + ", ";
             observe(kind + "three commits", () -> threeCommits(each));
             observe(kind + "queue handles", () -> queueHandles((QueueConnectionFactory) each));
             observe(kind + "topic handles", () -> topicHandles((TopicConnectionFactory) each));
@@ -28,7 +40,7 @@ final class FactoryScenarios extends Scenarios {
                             own.createProducer().setJMSReplyTo(replies).getJMSReplyTo());
                 }
             });
-        }
+        });
     }
 
     private Object threeCommits(ConnectionFactory source) throws Exception {

@@ -132,6 +132,9 @@ final class PropertyScenarios extends Scenarios {
         observe(
                 "declared queue equals the destination",
                 () -> work.equals(sendWith(message -> {}).getJMSDestination()));
+        observe(
+                "destination equals a queue that was created by name",
+                () -> sendWith(message -> {}).getJMSDestination().equals(context.createQueue("comparison.work")));
         observe("declared queue equals the headers of the sent message", () -> {
             Message sent = context.createTextMessage("m");
             sent.setJMSReplyTo(requests);
