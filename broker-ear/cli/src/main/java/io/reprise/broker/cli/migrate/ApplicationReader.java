@@ -135,7 +135,8 @@ record ApplicationReader(ApplicationChecks checks, Expressions expressions) {
     /** Only the properties whose values a check needs are resolved, so that nobody has to pass a password to this command. */
     private static boolean isRead(String property) {
         return property.matches(
-                "(?i)server|selector|durable|user(Name)?|destination(Lookup)?|connect.*|discoveryAddress|jgroups.*|useDLQ|dLQ.*");
+                "(?i)server|selector|durable|user(Name)?|destination(Lookup)?|connect.*|discoveryAddress|jgroups.*|useDLQ|dLQ.*"
+                        + "|useLocalTx|preAcknowledge|enable1xPrefixes");
     }
 
     private void readClass(ApplicationFiles.Entry entry) {

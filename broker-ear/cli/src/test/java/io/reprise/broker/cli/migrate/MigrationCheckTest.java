@@ -231,6 +231,10 @@ class MigrationCheckTest {
     @CsvSource({
         "useLocalTx, true, 1",
         "useLocalTx, False, 0",
+        "useLocalTx, ${local.tx:false}, 0",
+        "useLocalTx, ${local.tx:true}, 1",
+        "preAcknowledge, ${early:false}, 0",
+        "enable1xPrefixes, ${old:false}, 0",
         "preAcknowledge, true, 1",
         "deserializationDenyList, com.shop, 1",
         "deserializationWhiteList, com.shop, 1",
