@@ -134,6 +134,18 @@ class AssertionChainTest extends KitFixture {
                 now().wasPublishedTo("invoices/>").wasPublishedTo("mail", 0).wasPublishedTo("refunds/>"));
     }
 
+    @Test
+    void aChainAboutAForwardedMessageNamesTheRemedy() {
+        broker.publish("in", "order 7");
+        broker.publish("out", "order 7");
+
+        assertThatThrownBy(() -> now().withBody("order 7").wasPublishedTo("in").wasPublishedTo("out"))
+                .hasMessageContaining("begin a new assertThatMessage()");
+        assertThatThrownBy(() -> now().withBody("order 7").wasPublishedTo("in").wasPublishedTo("mail"))
+                .hasMessageNotContaining("begin a new");
+        now().withBody("order 7").wasPublishedTo("out");
+    }
+
     private void deadLetter(String body) {
         broker.sendToQueue("orders", body);
         for (int attempt = 0; attempt < 3; attempt++) {

@@ -192,9 +192,18 @@ public final class MessageAssert {
         });
         if (!passed) {
             throw new AssertionError("Expected " + step.filter() + " " + chain.describe(step) + " within "
-                    + timeout.toMillis() + " ms.\n" + driver.explain(step.filter()) + describeObjects(step.filter()));
+                    + timeout.toMillis() + " ms.\n" + adviseOnChain(step, count) + driver.explain(step.filter()) + describeObjects(step.filter()));
         }
         return new MessageAssert(driver, filter, timeout, chain.then(step, matches));
+    }
+
+    private String adviseOnChain(Step failed, IntPredicate count) {
+        boolean passesAlone = !chain.passed().isEmpty()
+                && count.test(AssertionChain.EMPTY.matches(driver, failed).size());
+        return passesAlone
+                ? "The last assertion passes by itself, but a chain must hold for one message. If you mean another message,"
+                        + " such as one that a bean sends on, begin a new assertThatMessage().\n"
+                : "";
     }
 
     private static String times(int count) {
