@@ -192,7 +192,8 @@ public final class MessageAssert {
         });
         if (!passed) {
             throw new AssertionError("Expected " + step.filter() + " " + chain.describe(step) + " within "
-                    + timeout.toMillis() + " ms.\n" + adviseOnChain(step, count) + driver.explain(step.filter()) + describeObjects(step.filter()));
+                    + timeout.toMillis() + " ms.\n" + adviseOnChain(step, count) + driver.explain(step.filter())
+                    + describeObjects(step.filter()));
         }
         return new MessageAssert(driver, filter, timeout, chain.then(step, matches));
     }
