@@ -111,7 +111,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
             ApplicationDataSources dataSources =
                     new ApplicationDataSources(transactions.manager(), executor::execute, hooksConnections);
             engine.whenAvailable(shared ->
-                    shared.branches().setEndListenerIfAbsent(() -> dataSources.inspect(shared.branches()::protects)));
+                    shared.branches().setEndListenerIfAbsent(() -> dataSources.inspect(shared.branches())));
             running = new Running(
                     executor,
                     threads,

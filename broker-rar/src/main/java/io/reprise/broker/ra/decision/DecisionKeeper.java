@@ -1,6 +1,8 @@
 package io.reprise.broker.ra.decision;
 
 import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.ra.server.ForeignBranch;
+import io.reprise.broker.ra.xa.OverlappedPrepare;
 import io.reprise.broker.ra.xa.XaFailure;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -15,16 +17,20 @@ import org.jspecify.annotations.Nullable;
  * <p>Suppose that a bean's connection breaks during {@code XA COMMIT}, and MariaDB has not noticed. It then tells recovery that it does not know
  * the branch, because the old session owns it. Narayana deletes the transaction's record, and later rolls the branch back as an orphan. It keeps
  * the record while another participant is unfinished. This resource is that participant: it commits last, and fails if another one has failed.
+ *
+ * <p>It also votes last, and so confirms a sender's {@link OverlappedPrepare}.
  */
 final class DecisionKeeper implements XAResource {
     private final CommitNote note;
     private final BooleanSupplier anotherFailed;
+    private final @Nullable OverlappedPrepare overlap;
     private volatile @Nullable BranchId prepared;
     private volatile boolean refused;
 
-    DecisionKeeper(CommitNote note, BooleanSupplier anotherFailed) {
+    DecisionKeeper(CommitNote note, BooleanSupplier anotherFailed, @Nullable OverlappedPrepare overlap) {
         this.note = note;
         this.anotherFailed = anotherFailed;
+        this.overlap = overlap;
     }
 
     CommitNote note() {
@@ -41,7 +47,10 @@ final class DecisionKeeper implements XAResource {
     }
 
     @Override
-    public int prepare(Xid xid) {
+    public int prepare(Xid xid) throws XAException {
+        if (overlap != null) {
+            overlap.confirm();
+        }
         prepared = BranchId.of(xid);
         return XA_OK;
     }
@@ -63,8 +72,13 @@ final class DecisionKeeper implements XAResource {
         prepared = null;
     }
 
+    /** A resource that joins another's branch gets no vote, and so could confirm nothing. */
     @Override
-    public void start(Xid xid, int flags) {}
+    public void start(Xid xid, int flags) {
+        if (overlap != null && flags == TMNOFLAGS) {
+            overlap.allowBeside(note.branches().stream().map(ForeignBranch::xid).toList());
+        }
+    }
 
     @Override
     public void end(Xid xid, int flags) {}

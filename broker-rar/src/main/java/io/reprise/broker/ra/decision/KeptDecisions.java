@@ -7,6 +7,7 @@ import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.spi.management.ServerCommits;
 import io.reprise.broker.model.spi.management.ServerCommits.Unfinished;
 import io.reprise.broker.ra.environment.ServerTransactions;
+import io.reprise.broker.ra.environment.XaOverlap;
 import io.reprise.broker.ra.server.ForeignBranch;
 import io.reprise.broker.ra.server.LoggedTransaction;
 import io.reprise.broker.ra.server.NarayanaLog;
@@ -48,6 +49,7 @@ public final class KeptDecisions implements DecisionHost, ServerCommits.Local {
     private final NarayanaLog log;
     private final Registry engine;
     private final LeftRecords records;
+    private final boolean overlaps = XaOverlap.ENABLED.read();
     private final Set<DecisionKeeper> running = ConcurrentHashMap.newKeySet();
 
     /** The branches that the broker has committed in recovery's place, for as long as their transactions have a record. */
@@ -65,7 +67,7 @@ public final class KeptDecisions implements DecisionHost, ServerCommits.Local {
 
     @Override
     public void branchBegan(Branch branch, String vpnName) {
-        transactions.register(new KeeperEnlistment(branch, vpnName, transactions, running, engine));
+        transactions.register(new KeeperEnlistment(branch, vpnName, transactions, running, engine, overlaps));
     }
 
     @Override

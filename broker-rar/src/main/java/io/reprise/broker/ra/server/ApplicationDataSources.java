@@ -7,8 +7,6 @@ import jakarta.transaction.TransactionManager;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Predicate;
-import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
 
 /** Prepares the datasources that take part in transactions with the broker for a restart of their database. Thread-safe. */
@@ -27,17 +25,13 @@ public final class ApplicationDataSources {
         this.validation = new ValidationWarnings(executor);
     }
 
-    /**
-     * Inspects this thread's transaction, if it has one. A failure does not affect the transaction.
-     *
-     * @param isProtected whether the decision to commit a branch is kept until its database no longer lists it
-     */
-    public void inspect(Predicate<Xid> isProtected) {
+    /** Inspects this thread's transaction, if it has one. A failure does not affect the transaction. */
+    public void inspect(DatabaseBranches broker) {
         try {
             Transaction transaction = manager == null ? null : manager.getTransaction();
             if (transaction != null) {
                 if (hooksConnections) {
-                    xaHook.install(transaction, isProtected);
+                    xaHook.install(transaction, broker);
                 }
                 List<String> names = EnlistedResources.names(transaction);
                 UsedResources.record(names, name -> EnlistedResources.isNonXa(transaction, name));

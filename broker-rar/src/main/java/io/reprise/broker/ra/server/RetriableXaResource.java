@@ -1,6 +1,5 @@
 package io.reprise.broker.ra.server;
 
-import java.util.function.Predicate;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
@@ -8,12 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reports a lost connection as {@code XAER_RMFAIL}, so that recovery completes the branch. With the drivers' own codes, Narayana would record a
- * heuristic outcome, and leave the branch's rows locked [WILDFLY.md 59].
+ * heuristic outcome, and leave the branch's rows locked [WILDFLY.md 59]. It also lets the broker start its own prepare beside the database's.
  *
  * @param guard null for PostgreSQL
- * @param isProtected whether recovery can retry a branch's commit without losing the decision [WILDFLY.md 68]
  */
-record RetriableXaResource(XAResource driver, @Nullable SwitchoverGuard guard, Predicate<Xid> isProtected)
+public record RetriableXaResource(XAResource driver, @Nullable SwitchoverGuard guard, DatabaseBranches broker)
         implements XAResource {
     @Override
     public void end(Xid xid, int flags) throws XAException {
@@ -26,6 +24,7 @@ record RetriableXaResource(XAResource driver, @Nullable SwitchoverGuard guard, P
 
     @Override
     public int prepare(Xid xid) throws XAException {
+        broker.preparing(xid);
         try {
             return guard == null ? driver.prepare(xid) : guard.prepare(xid);
         } catch (XAException e) {
@@ -43,7 +42,7 @@ record RetriableXaResource(XAResource driver, @Nullable SwitchoverGuard guard, P
                 guard.commit(xid, onePhase);
             }
         } catch (XAException e) {
-            throw onePhase || !isProtected.test(xid) ? e : withCode(e);
+            throw onePhase || !broker.protects(xid) ? e : withCode(e);
         }
     }
 

@@ -6,10 +6,8 @@ import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.Map;
 import java.util.WeakHashMap;
-import java.util.function.Predicate;
 import javax.sql.XAConnection;
 import javax.transaction.xa.XAResource;
-import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,11 +27,11 @@ final class XaConnectionHook {
 
     private boolean removed;
 
-    void install(Transaction transaction, Predicate<Xid> isProtected) throws ReflectiveOperationException {
+    void install(Transaction transaction, DatabaseBranches broker) throws ReflectiveOperationException {
         for (XAResource enlisted : EnlistedResources.of(transaction)) {
             XAResource connection = pooledConnection(enlisted);
             if (connection != null) {
-                installIn(connection, isProtected);
+                installIn(connection, broker);
             }
         }
     }
@@ -44,7 +42,7 @@ final class XaConnectionHook {
         return connection != null && connection.getClass().getName().equals(POOLED_CONNECTION) ? connection : null;
     }
 
-    private synchronized void installIn(XAResource connection, Predicate<Xid> isProtected)
+    private synchronized void installIn(XAResource connection, DatabaseBranches broker)
             throws ReflectiveOperationException {
         if (removed || connections.containsKey(connection)) {
             return;
@@ -54,12 +52,12 @@ final class XaConnectionHook {
         XAResource driver = (XAResource) field.get(connection);
         String driverPackage = driver.getClass().getPackageName();
         if (driverPackage.equals(POSTGRESQL_PACKAGE)) {
-            field.set(connection, new RetriableXaResource(driver, null, isProtected));
+            field.set(connection, new RetriableXaResource(driver, null, broker));
         } else if (driverPackage.equals(MARIADB_PACKAGE)) {
             Field source = connection.getClass().getDeclaredField("xaConnection");
             source.setAccessible(true);
             SwitchoverGuard guard = new SwitchoverGuard((XAConnection) source.get(connection), driver, PRIMARY_TIMEOUT);
-            field.set(connection, new RetriableXaResource(driver, guard, isProtected));
+            field.set(connection, new RetriableXaResource(driver, guard, broker));
         }
         connections.put(connection, field);
     }

@@ -25,7 +25,9 @@ public final class Branch {
     private final BranchName enlistedId;
     private final WorkUnit unit = new WorkUnit();
     private final List<BranchParticipant> participants = new ArrayList<>(2);
+    private final List<BranchParticipant> associated = new ArrayList<>(2);
     private volatile BranchName id;
+    private volatile Optional<OverlappedPrepare> overlappedPrepare = Optional.empty();
     private volatile Optional<String> unfinishedCommit = Optional.empty();
     private @Nullable PendingOutcome startedStep;
     private BranchState state = BranchState.ACTIVE;
@@ -56,6 +58,15 @@ public final class Branch {
         id = BranchName.of(id.vpnName(), xid);
         registry.addStoredName(this);
         return true;
+    }
+
+    /** Returns empty if the branch has an {@link OverlappedCommit} instead. */
+    public Optional<OverlappedPrepare> overlappedPrepare() {
+        return overlappedPrepare;
+    }
+
+    void setOverlappedPrepare(OverlappedPrepare overlap) {
+        overlappedPrepare = Optional.of(overlap);
     }
 
     OnePhaseCommits onePhaseCommits() {
@@ -121,9 +132,21 @@ public final class Branch {
             if (!participants.contains(participant)) {
                 participants.add(participant);
             }
+            if (!associated.contains(participant)) {
+                associated.add(participant);
+            }
         }
         participant.join(this);
         return true;
+    }
+
+    synchronized void endAssociation(BranchParticipant participant) {
+        associated.remove(participant);
+    }
+
+    /** Returns whether a participant still directs its work into the branch. */
+    synchronized boolean isAssociated() {
+        return !associated.isEmpty();
     }
 
     /**

@@ -1,7 +1,9 @@
 package io.reprise.broker.ra.xa;
 
+import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.VpnEndListeners;
+import io.reprise.broker.ra.server.DatabaseBranches;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * the same branch. This lets a delivery and the sends of its message-driven bean share a branch (isSameRM, TMJOIN).
  * Thread-safe.
  */
-public final class BranchRegistry {
+public final class BranchRegistry implements DatabaseBranches {
     private final ConcurrentMap<BranchName, Branch> branches = new ConcurrentHashMap<>();
     private final OnePhaseCommits onePhaseCommits;
     private volatile @Nullable Runnable endListener;
@@ -64,7 +66,15 @@ public final class BranchRegistry {
         return decisions;
     }
 
-    /** See {@link DecisionHost#protects}. */
+    @Override
+    public void preparing(Xid xid) {
+        BranchId other = BranchId.of(xid);
+        for (Branch branch : branches.values()) {
+            branch.overlappedPrepare().ifPresent(overlap -> overlap.startBeside(other));
+        }
+    }
+
+    @Override
     public boolean protects(Xid xid) {
         return decisions.filter(host -> host.protects(xid)).isPresent();
     }

@@ -97,8 +97,11 @@ public final class VpnXaResource implements XAResource {
                     e);
         }
         Branch branch = find(xid);
-        if (branch != null && (flags & TMFAIL) != 0) {
-            branch.markRollbackOnly();
+        if (branch != null) {
+            if ((flags & TMFAIL) != 0) {
+                branch.markRollbackOnly();
+            }
+            branch.endAssociation(requireParticipant());
         }
         if ((flags & TMSUCCESS) != 0) {
             registry().associationEnded();
@@ -112,7 +115,9 @@ public final class VpnXaResource implements XAResource {
             successor.startPrepare();
             return XA_OK;
         }
-        return completer.prepare(require(xid), xid);
+        Branch branch = require(xid);
+        Optional<OverlappedPrepare> overlap = branch.overlappedPrepare();
+        return overlap.isPresent() ? overlap.get().prepare(xid) : completer.prepare(branch, xid);
     }
 
     @Override
@@ -261,6 +266,8 @@ public final class VpnXaResource implements XAResource {
         if (overlapHost != null) {
             OverlappedCommit next = new OverlappedCommit(branch, access, overlapHost);
             overlapped = overlapHost.register(next) ? next : null;
+        } else {
+            branch.setOverlappedPrepare(new OverlappedPrepare(branch, completer));
         }
         if (!(xid instanceof LocalXid)) {
             registry().decisions().ifPresent(host -> host.branchBegan(branch, access.name()));

@@ -2,10 +2,10 @@ package io.reprise.broker.ra.xa;
 
 import com.arjuna.ats.jta.resources.EndXAResource;
 import com.arjuna.ats.jta.resources.LastResourceCommitOptimisation;
-import com.arjuna.ats.jta.resources.StartXAResource;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
+import org.jboss.tm.FirstResource;
 
 /** Where Narayana calls a resource among the others, which it decides by the resource's type. */
 enum Position {
@@ -23,7 +23,7 @@ enum Position {
         };
     }
 
-    private record Start(XAResource target) implements Forwarding, StartXAResource {}
+    private record Start(XAResource target) implements Forwarding, FirstResource {}
 
     private record End(XAResource target) implements Forwarding, EndXAResource {}
 
