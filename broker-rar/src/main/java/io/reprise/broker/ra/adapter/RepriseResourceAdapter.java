@@ -110,8 +110,8 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
                     .orElse(null);
             ApplicationDataSources dataSources =
                     new ApplicationDataSources(transactions.manager(), executor::execute, hooksConnections);
-            engine.whenAvailable(shared ->
-                    shared.branches().setEndListenerIfAbsent(() -> dataSources.inspect(shared.branches())));
+            engine.whenAvailable(
+                    shared -> shared.branches().setEndListenerIfAbsent(() -> dataSources.inspect(shared.branches())));
             running = new Running(
                     executor,
                     threads,

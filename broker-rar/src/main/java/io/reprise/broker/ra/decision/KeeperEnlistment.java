@@ -79,7 +79,10 @@ final class KeeperEnlistment implements Synchronization {
                 vpnName,
                 others,
                 EndpointDelivery.commonEndpointName(branch.unit().acknowledgements()));
-        DecisionKeeper added = new DecisionKeeper(note, () -> failures.getAsInt() > ownFailures(), overlaps ? branch.overlappedPrepare().orElse(null) : null);
+        DecisionKeeper added = new DecisionKeeper(
+                note,
+                () -> failures.getAsInt() > ownFailures(),
+                overlaps ? branch.overlappedPrepare().orElse(null) : null);
         keeper = added;
         running.add(added);
         engine.announce(vpnName);

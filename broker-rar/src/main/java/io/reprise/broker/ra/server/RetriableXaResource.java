@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param guard null for PostgreSQL
  */
-public record RetriableXaResource(XAResource driver, @Nullable SwitchoverGuard guard, DatabaseBranches broker)
-        implements XAResource {
+public record RetriableXaResource(
+        XAResource driver, @Nullable SwitchoverGuard guard, DatabaseBranches broker) implements XAResource {
     @Override
     public void end(Xid xid, int flags) throws XAException {
         try {

@@ -385,8 +385,9 @@ class OverlappedPrepareTest {
     }
 
     private Throwable assertRollsBack() {
-        Throwable failure =
-                assertThatThrownBy(manager::commit).isInstanceOf(RollbackException.class).actual();
+        Throwable failure = assertThatThrownBy(manager::commit)
+                .isInstanceOf(RollbackException.class)
+                .actual();
         vpn.settleAll();
         assertThat(vpn.published()).isEmpty();
         assertThat(sender.callbacks)

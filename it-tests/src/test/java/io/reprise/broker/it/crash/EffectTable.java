@@ -13,6 +13,8 @@ import javax.sql.DataSource;
 @ApplicationScoped
 public class EffectTable {
 
+    static final String SENT = "sent";
+
     static final String CREATE = """
             CREATE TABLE effect (
                 publisher VARCHAR(40) NOT NULL,
@@ -45,11 +47,19 @@ public class EffectTable {
     }
 
     void add(LoadMessage message, String step, int deliveries) {
-        DataSource source = message.lastResource() ? lastResource : twoPhase;
+        add(message.lastResource() ? lastResource : twoPhase, message.publisher(), message.number(), step, deliveries);
+    }
+
+    /** Adds a publisher's own row for a message that it sends in the same transaction. */
+    void addSent(String publisher, int number) {
+        add(twoPhase, publisher, number, SENT, 0);
+    }
+
+    private static void add(DataSource source, String publisher, int number, String step, int deliveries) {
         try (Connection connection = source.getConnection();
                 PreparedStatement insert = connection.prepareStatement(INSERT)) {
-            insert.setString(1, message.publisher());
-            insert.setInt(2, message.number());
+            insert.setString(1, publisher);
+            insert.setInt(2, number);
             insert.setString(3, step);
             insert.setInt(4, deliveries);
             insert.setString(5, System.getProperty("jboss.node.name"));

@@ -81,6 +81,9 @@ final class Ledger {
         checkDuplicates(publisher, processedCounts);
         checkAtomic(publisher, processedCounts.keySet(), batch);
         checkForwarded(publisher, processedCounts.keySet(), Next.STEP);
+        if (LoadPublisher.inserts(publisher)) {
+            checkInserted(publisher, processedCounts.keySet());
+        }
         acknowledged += outcomes.acknowledged().size();
         unknown += outcomes.unknown().size();
         processed += processedCounts.size();
@@ -100,6 +103,12 @@ final class Ledger {
         assertThat(duplicates)
                 .as("messages of %s that were done twice", publisher)
                 .isEmpty();
+    }
+
+    private void checkInserted(String publisher, Set<Integer> processedNumbers) throws SQLException {
+        assertThat(countRowsByNumber(publisher, EffectTable.SENT))
+                .as("rows that %s inserted with its messages", publisher)
+                .isEqualTo(processedNumbers.stream().collect(Collectors.toMap(number -> number, number -> 1)));
     }
 
     private static void checkAtomic(String publisher, Set<Integer> numbers, int batch) {

@@ -24,6 +24,11 @@ public class LoadPublisher {
     /** The system property with the pause after each message. It keeps a long run from outpacing the beans. */
     static final String PAUSE_MILLIS = "crash.pauseMillis";
 
+    /** A publisher whose name ends so also inserts a row in each XA transaction, before or after it sends. */
+    static final String INSERTS_FIRST = "-inserts-first";
+
+    static final String INSERTS_LAST = "-inserts-last";
+
     private static final long BACKOFF_MILLIS = 20;
     private static final int FILL_BYTES_PER_COMMIT = 100_000;
 
@@ -35,6 +40,13 @@ public class LoadPublisher {
 
     @Inject
     private LoadSwitch loadSwitch;
+
+    @Inject
+    private EffectTable effects;
+
+    static boolean inserts(String publisher) {
+        return publisher.endsWith(INSERTS_FIRST) || publisher.endsWith(INSERTS_LAST);
+    }
 
     void publishUntilOff(String publisher, int batch, Random random, boolean lastResources) throws IOException {
         try (AckRecord record = AckRecord.open(publisher)) {
@@ -83,12 +95,18 @@ public class LoadPublisher {
 
     private boolean trySend(String publisher, int first, int last, Random random, boolean lastResources)
             throws RollbackException {
-        boolean transacted = last > first;
+        boolean transacted = last > first || inserts(publisher);
         try {
             if (transacted) {
                 transaction.begin();
             }
+            if (publisher.endsWith(INSERTS_FIRST)) {
+                effects.addSent(publisher, first);
+            }
             send(publisher, first, last, random, lastResources);
+            if (publisher.endsWith(INSERTS_LAST)) {
+                effects.addSent(publisher, first);
+            }
             if (transacted) {
                 transaction.commit();
             }

@@ -21,15 +21,18 @@ import org.awaitility.Awaitility;
 final class Publishers {
 
     private static final int COUNT = 8;
+    private static final int INSERTING = 4;
     private static final int BATCH = 10;
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     private final URI server;
     private final String label;
+    private final boolean inserting;
     private final List<CompletableFuture<HttpResponse<String>>> calls = new ArrayList<>();
 
-    private Publishers(URI server, String label) {
+    private Publishers(URI server, String label, boolean inserting) {
+        this.inserting = inserting;
         this.server = server.resolve("/load/");
         this.label = label;
     }
@@ -41,7 +44,15 @@ final class Publishers {
      * @param lastResources whether some of their messages are written through the last-resource datasource
      */
     static Publishers start(URI server, String label, Random random, boolean lastResources) {
-        Publishers publishers = new Publishers(server, label);
+        return start(new Publishers(server, label, false), random, lastResources);
+    }
+
+    /** As {@link #start}, but four of the single messages' publishers also insert a row, in one XA transaction with each message. */
+    static Publishers startInserting(URI server, String label, Random random, boolean lastResources) {
+        return start(new Publishers(server, label, true), random, lastResources);
+    }
+
+    private static Publishers start(Publishers publishers, Random random, boolean lastResources) {
         publishers.call("on").join();
         for (int i = 0; i < COUNT; i++) {
             publishers.calls.add(publishers.call("publish?publisher=" + publishers.name(i) + "&batch="
@@ -52,7 +63,7 @@ final class Publishers {
 
     /** Publishes numbered messages as fast as possible, and returns when all are stored. */
     static void fill(URI server, String topic, int count, int bodyBytes) {
-        requireOk(new Publishers(server, topic)
+        requireOk(new Publishers(server, topic, false)
                 .call("fill?topic=" + topic + "&count=" + count + "&bytes=" + bodyBytes)
                 .join());
     }
@@ -102,7 +113,11 @@ final class Publishers {
     }
 
     private String name(int index) {
-        return label + "-" + index;
+        String name = label + "-" + index;
+        if (!inserting || index >= INSERTING) {
+            return name;
+        }
+        return name + (index % 2 == 0 ? LoadPublisher.INSERTS_FIRST : LoadPublisher.INSERTS_LAST);
     }
 
     private CompletableFuture<HttpResponse<String>> call(String path) {

@@ -10,10 +10,12 @@ import jakarta.servlet.http.HttpServletResponse;
 import jakarta.transaction.UserTransaction;
 import java.io.IOException;
 import java.sql.Connection;
-import java.sql.Statement;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.Objects;
 import javax.sql.DataSource;
 
-/** A sender: it sends a message and then inserts a row, in one transaction. */
+/** A sender: it sends a message and inserts a row, in one transaction. A note with an {@code id} goes to a queue of its own. */
 @WebServlet("/")
 public class NoteServlet extends HttpServlet {
     static final String NOTES = "notes";
@@ -29,19 +31,34 @@ public class NoteServlet extends HttpServlet {
     transient UserTransaction transaction;
 
     @Override
-    protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
+    protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        String id = Objects.requireNonNullElse(request.getParameter("id"), "");
         try {
             transaction.begin();
-            try (JMSContext jms = broker.createContext()) {
-                jms.createProducer().send(jms.createQueue(NOTES), "note");
-            }
-            try (Connection connection = database.getConnection();
-                    Statement insert = connection.createStatement()) {
-                insert.execute("INSERT INTO notes VALUES (1)");
+            if (Boolean.parseBoolean(request.getParameter("insertFirst"))) {
+                insert(id);
+                send(id);
+            } else {
+                send(id);
+                insert(id);
             }
             transaction.commit();
         } catch (Exception failure) {
             throw new IOException(failure);
+        }
+    }
+
+    private void send(String id) {
+        try (JMSContext jms = broker.createContext()) {
+            jms.createProducer().send(jms.createQueue(NOTES + id), "note");
+        }
+    }
+
+    private void insert(String id) throws SQLException {
+        try (Connection connection = database.getConnection();
+                PreparedStatement insert = connection.prepareStatement("INSERT INTO notes VALUES (?)")) {
+            insert.setInt(1, id.isEmpty() ? 0 : Integer.parseInt(id));
+            insert.executeUpdate();
         }
     }
 }
