@@ -33,16 +33,16 @@ public enum ServerHook {
             "finishing and reporting an application's interrupted commits, clearing the alarm commit-outcome-unknown, and advice on XA recovery"),
     DATASOURCE_POOL(
             "Reads the settings of an application's connection pool, and closes its idle connections",
-            "replacing a datasource's broken connections after an outage, the alarm shared-datasource-unvalidated, and advice on datasources"),
+            "replacing a datasource's broken connections before they use up messages' attempts, the alarm shared-datasource-unvalidated, and advice on datasources"),
     CONNECTION_LISTENER(
             "Learns of each connection that an application's datasource hands out",
             "shared transactions, on XA and non-XA datasources"),
     XA_CONNECTION(
             "Wraps the driver's XA resource in an application's pooled connections",
-            "the recovery of an application's XA branch after a lost connection to MariaDB or PostgreSQL, and its safety in a switchover"),
+            "the safety of an application's XA branch in a switchover, and finishing without an operator some commits that lose their connection to MariaDB or PostgreSQL"),
     MARIADB_DRIVER(
             "Opens an XA connection with the settings of an application's connection",
-            "completing an application's prepared XA branch right after a switchover, ahead of XA recovery"),
+            "completing an application's prepared XA branch right after a switchover, which otherwise takes 30 s and an XA recovery scan"),
     AGROAL(
             "Does for Agroal's pools what datasource-pool and connection-listener do for WildFly's own",
             "shared transactions and outages on a datasource of the datasources-agroal subsystem"),
