@@ -254,7 +254,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
                     flow.bean(),
                     new FlowCommits(vpn, endpoint::ordersGroups, interruptedCommits),
                     new UnconfirmedLimit(
-                            settings.delivery().unconfirmed().maxMessages(),
+                            maxUnconfirmedMessages(),
                             engine.broker().shared(ServerMemory.class, ServerMemory::new)),
                     () -> partners(all));
             flow.delivery()
@@ -262,6 +262,11 @@ public final class EndpointActivation implements Activation, ManagedActivation {
                             previous == null ? null : previous.delivery(),
                             vpn.vpn(),
                             (receiver, seat) -> presenters.create(receiver, seat, context));
+        }
+
+        /** A last attempt waits for its commit [ADR 57], and with a limit of 1 every attempt is the last. */
+        private int maxUnconfirmedMessages() {
+            return endpoint.allowsOneAttempt() ? 0 : settings.delivery().unconfirmed().maxMessages();
         }
 
         private List<BoundBean> partners(Activations all) {

@@ -239,6 +239,12 @@ final class EndpointBinding {
         return setup != null && setup.ordersGroups();
     }
 
+    /** Whether the last bind found that a message's first attempt is also its last. */
+    boolean allowsOneAttempt() {
+        EndpointSetup setup = lastSetup;
+        return settings.flow().redelivery().maxRedelivery().orElse(setup == null ? 0 : setup.maxRedelivery()) == 1;
+    }
+
     /** Returns why a flow that is bound but not active gets no messages. Any thread. */
     String standbyCause() {
         StandbyCause current = standbyCause;

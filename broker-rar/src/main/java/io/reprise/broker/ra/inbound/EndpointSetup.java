@@ -37,6 +37,7 @@ final class EndpointSetup {
     private final ResolvedDestination destination;
     private final ActivationSettings settings;
     private String endpointName = "";
+    private int maxRedelivery;
 
     EndpointSetup(
             BrokerSpi broker,
@@ -64,8 +65,7 @@ final class EndpointSetup {
         endpointName = name;
         Optional<EndpointView> endpoint = find(name);
         endpoint.ifPresent(view -> configure(view, clientName, deadMessageQueue));
-        boolean limited =
-                endpoint.filter(view -> view.settings().maxRedelivery() > 0).isPresent();
+        maxRedelivery = endpoint.map(view -> view.settings().maxRedelivery()).orElse(0);
         ActivationSettings.Flow wanted = settings.flow();
         // A durable subscription applies its selector when a message is published.
         String selector = queue ? wanted.selector() : "";
@@ -75,7 +75,7 @@ final class EndpointSetup {
                 clientName,
                 selector,
                 wanted.prefetch(),
-                settings.redelivery(limited),
+                settings.redelivery(maxRedelivery > 0),
                 destination.subscriptions());
         ConsumerFlow flow = broker.redelivery().bindFlow(caller, request);
         if (!queue) {
@@ -88,6 +88,11 @@ final class EndpointSetup {
     /** Returns the name that {@link #bind} resolved, which may differ from the destination's. */
     String endpointName() {
         return endpointName;
+    }
+
+    /** Returns the delivery limit that the endpoint had at the bind; 0 if it had none. */
+    int maxRedelivery() {
+        return maxRedelivery;
     }
 
     /** Whether the bound endpoint now keeps the order of each {@code JMSXGroupID}. */

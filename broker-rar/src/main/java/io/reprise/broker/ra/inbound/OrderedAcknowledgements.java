@@ -31,6 +31,7 @@ final class OrderedAcknowledgements implements RunAhead {
     private final VpnAccess access;
     private final UnconfirmedLimit limit;
     private final Executor executor;
+    private final StopTimeout stopTimeout;
     private @Nullable UnconfirmedCommit submitted;
     private WorkUnit collected = new WorkUnit();
     private Share collectedShare = Share.NONE;
@@ -39,11 +40,12 @@ final class OrderedAcknowledgements implements RunAhead {
     private boolean interrupted;
 
     /** @param executor submits the next commit, which the committer must not do [LOG.md L5] */
-    OrderedAcknowledgements(CreditReceiver receiver, VpnAccess access, UnconfirmedLimit limit, Executor executor) {
+    OrderedAcknowledgements(CreditReceiver receiver, VpnAccess access, UnconfirmedLimit limit, Executor executor, StopTimeout stopTimeout) {
         this.receiver = receiver;
         this.access = access;
         this.limit = limit;
         this.executor = executor;
+        this.stopTimeout = stopTimeout;
     }
 
     /** The session may have taken its delivery before the earlier messages returned. */
@@ -112,7 +114,9 @@ final class OrderedAcknowledgements implements RunAhead {
     /** Closing the session fails what is still undecided, which takes effect only if it is rejected. */
     @Override
     public void close() {
-        flush();
+        if (!isOverdue()) {
+            flush();
+        }
         synchronized (this) {
             repeatCollected();
             if (submitted != null) {
@@ -120,6 +124,11 @@ final class OrderedAcknowledgements implements RunAhead {
                 submitted = null;
             }
         }
+    }
+
+    private synchronized boolean isOverdue() {
+        advance();
+        return submitted != null && stopTimeout.hasElapsedFor(submitted);
     }
 
     @Override
@@ -153,7 +162,7 @@ final class OrderedAcknowledgements implements RunAhead {
 
     private void submitCollected() {
         if (!collected.isEmpty()) {
-            UnconfirmedCommit next = new UnconfirmedCommit(collected, access, limit, collectedShare);
+            UnconfirmedCommit next = new UnconfirmedCommit(collected, access, limit, collectedShare, stopTimeout.nowMillis());
             collected = new WorkUnit();
             collectedShare = Share.NONE;
             submitted = next;

@@ -18,14 +18,16 @@ final class ParallelAcknowledgements implements RunAhead {
     private final VpnAccess access;
     private final UnconfirmedLimit limit;
     private final Executor executor;
+    private final StopTimeout stopTimeout;
     private final Queue<UnconfirmedCommit> unconfirmed = new ConcurrentLinkedQueue<>();
 
     /** @param executor settles failed acknowledgements, which the committer must not do [LOG.md L5] */
-    ParallelAcknowledgements(CreditReceiver receiver, VpnAccess access, UnconfirmedLimit limit, Executor executor) {
+    ParallelAcknowledgements(CreditReceiver receiver, VpnAccess access, UnconfirmedLimit limit, Executor executor, StopTimeout stopTimeout) {
         this.receiver = receiver;
         this.access = access;
         this.limit = limit;
         this.executor = executor;
+        this.stopTimeout = stopTimeout;
     }
 
     @Override
@@ -36,7 +38,7 @@ final class ParallelAcknowledgements implements RunAhead {
         if (share == null) {
             return false;
         }
-        UnconfirmedCommit commit = new UnconfirmedCommit(work, access, limit, share);
+        UnconfirmedCommit commit = new UnconfirmedCommit(work, access, limit, share, stopTimeout.nowMillis());
         unconfirmed.add(commit);
         commit.whenDecided(this::decided);
         return true;
@@ -71,7 +73,9 @@ final class ParallelAcknowledgements implements RunAhead {
     /** Closing the session fails what is still undecided, which takes effect only if it is rejected. */
     @Override
     public void close() {
-        flush();
+        if (unconfirmed.stream().noneMatch(stopTimeout::hasElapsedFor)) {
+            flush();
+        }
         unconfirmed.forEach(UnconfirmedCommit::release);
     }
 

@@ -158,11 +158,12 @@ final class PresenterFactory {
         if (settings.unconfirmed().maxMessages() == 0) {
             return RunAhead.NONE;
         }
+        StopTimeout stopTimeout = new StopTimeout(settings.stopTimeout(), environment.clock());
         if (settings.maxSession() == 1) {
-            return new OrderedAcknowledgements(receiver, flow.vpn(), flow.unconfirmed(), environment.shortTasks());
+            return new OrderedAcknowledgements(receiver, flow.vpn(), flow.unconfirmed(), environment.shortTasks(), stopTimeout);
         }
         if (!transacted) {
-            return new ParallelAcknowledgements(receiver, flow.vpn(), flow.unconfirmed(), environment.shortTasks());
+            return new ParallelAcknowledgements(receiver, flow.vpn(), flow.unconfirmed(), environment.shortTasks(), stopTimeout);
         }
         // Each spare session would add its own consumerMaxRate.
         return settings.maxRatePerSecond() > 0 ? RunAhead.NONE : new TurnHandover(seat, flow.unconfirmed());

@@ -17,11 +17,13 @@ final class UnconfirmedCommit {
     private final UnconfirmedLimit limit;
     private final UnconfirmedLimit.Share share;
     private final PendingOutcome pending;
+    private final long submittedMillis;
     private final AtomicBoolean released = new AtomicBoolean();
     private volatile @Nullable CommitOutcome outcome;
 
     /** Submits the work, and releases its share of the limit when it has an outcome. */
-    UnconfirmedCommit(WorkUnit work, VpnAccess access, UnconfirmedLimit limit, UnconfirmedLimit.Share share) {
+    UnconfirmedCommit(WorkUnit work, VpnAccess access, UnconfirmedLimit limit, UnconfirmedLimit.Share share, long submittedMillis) {
+        this.submittedMillis = submittedMillis;
         this.work = work;
         this.limit = limit;
         this.share = share;
@@ -71,6 +73,10 @@ final class UnconfirmedCommit {
         } catch (BrokerException e) {
             return e;
         }
+    }
+
+    long submittedMillis() {
+        return submittedMillis;
     }
 
     List<Delivery> deliveries() {

@@ -27,17 +27,24 @@ import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.fake.ForeignResource;
 import io.reprise.broker.ra.fake.TestTransactions;
 import io.reprise.broker.ra.inbound.UnconfirmedLimit.ServerMemory;
+import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -219,7 +226,6 @@ class RunAheadTest {
     @ParameterizedTest
     @EnumSource(names = {"ONE_PLAIN", "ONE_TRANSACTED"})
     void afterAFailedCommitOneSessionGetsItsSuccessorsAgainInOrderAndUncounted(Bean bean) throws Exception {
-        properties.put("maxRedelivery", "1");
         stallAtBound(bean);
 
         store().refuseNextAppend("a test");
@@ -268,7 +274,7 @@ class RunAheadTest {
     @ParameterizedTest
     @EnumSource(names = {"PLAIN", "TRANSACTED"})
     void afterAFailureSeveralSessionsWaitUntilManyMessagesHaveSucceeded(Bean bean) throws Exception {
-        createQueue("plain", Map.of("maxRedelivery", 1));
+        createQueue("plain", Map.of("maxRedelivery", 2));
         properties.put("maxUnconfirmedMessages", String.valueOf(BOUND));
         work = message -> assertThat(message.getBody(String.class)).isNotEqualTo("0");
         gate.countDown();
@@ -279,6 +285,33 @@ class RunAheadTest {
         assertThat(callsUntilStalled(UnconfirmedLimit.COMMITS_AFTER_FAILURE, bean.sessions))
                 .isEqualTo(bean.sessions);
         assertThat(callsUntilStalled(MESSAGES, bean.threadsAtBound())).isEqualTo(BOUND + bean.sessions);
+    }
+
+    /** A crash that a later message causes, or one refused commit, would dead-letter messages that the bean has finished. */
+    @ParameterizedTest
+    @CsvSource({"PLAIN, 1,", "TRANSACTED, 1,", "ONE_PLAIN, 1,", "ONE_TRANSACTED, 0, 1"})
+    void aMessagesOnlyAttemptWaitsForItsCommit(Bean bean, int queueLimit, @Nullable String beanLimit) throws Exception {
+        createQueue("plain", Map.of("maxRedelivery", queueLimit));
+        if (beanLimit != null) {
+            properties.put("maxRedelivery", beanLimit);
+        }
+        put(0, MESSAGES, Map.of());
+        properties.put("maxUnconfirmedMessages", String.valueOf(BOUND));
+        deploy(bean);
+
+        stall(bean.sessions);
+
+        assertThat(received).hasSize(bean.sessions);
+    }
+
+    private void failFirstMessage() {
+        try (ConsumerFlow flow =
+                        engine.broker().redelivery().bindFlow(CALLER, new BindRequest(EndpointKind.QUEUE, "q", "test"));
+                ConsumerSession session = flow.openSession()) {
+            assertThat(session.present(Objects.requireNonNull(session.take(Duration.ofMinutes(1)))))
+                    .isTrue();
+        }
+        engine.flush(Broker.DEFAULT_VPN);
     }
 
     private int callsUntilStalled(int messages, int waitingThreads) {
@@ -294,8 +327,9 @@ class RunAheadTest {
     @ParameterizedTest
     @EnumSource
     void afterACrashNothingBeginsUntilASuspectsLastAttemptIsStored(Bean bean) throws Exception {
-        createQueue("plain", Map.of("maxRedelivery", 1));
+        createQueue("plain", Map.of("maxRedelivery", 2));
         put(0, 1, Map.of());
+        failFirstMessage();
         engine.reopen(Broker.DEFAULT_VPN);
         properties.put("maxUnconfirmedMessages", String.valueOf(BOUND));
         deploy(bean);
@@ -321,6 +355,22 @@ class RunAheadTest {
         stop.join();
 
         assertThatAllReceivedAreStored();
+    }
+
+    /** The server stops its beans one after the other, so each would otherwise add its own time-out to a stop during an outage. */
+    @ParameterizedTest
+    @EnumSource(names = {"PLAIN", "ONE_PLAIN", "ONE_TRANSACTED"})
+    void aStopDoesNotWaitForACommitThatIsOlderThanStopTimeout(Bean bean) throws Exception {
+        AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
+        adapter.close();
+        adapter = new ThreadedAdapter(engine.broker(), 150, now::get);
+        stallWhenIdle(bean);
+        now.updateAndGet(time -> time.plusSeconds(31));
+
+        CompletableFuture<Void> stop = CompletableFuture.runAsync(adapter::undeployAll);
+
+        soon().until(() -> stop.isDone() || adapter.threadsInCommit() > 0);
+        assertThat(stop).isCompleted();
     }
 
     @ParameterizedTest
