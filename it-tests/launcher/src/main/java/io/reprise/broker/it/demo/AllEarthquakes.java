@@ -17,7 +17,9 @@ import jakarta.jms.MessageListener;
             @ActivationConfigProperty(propertyName = "destinationType", propertyValue = "jakarta.jms.Queue"),
             @ActivationConfigProperty(propertyName = "destinationLookup", propertyValue = AllEarthquakes.JNDI_NAME),
             // One session keeps the order. The standard has no property for this; Artemis uses the same one.
-            @ActivationConfigProperty(propertyName = "maxSession", propertyValue = "1")
+            @ActivationConfigProperty(propertyName = "maxSession", propertyValue = "1"),
+            // The next event need not wait until this one's acknowledgement is on disk.
+            @ActivationConfigProperty(propertyName = "maxUnconfirmedMessages", propertyValue = "256")
         })
 public class AllEarthquakes implements MessageListener {
 
