@@ -3,6 +3,7 @@ package io.reprise.broker.it.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.it.ahead.AheadLoad;
 import io.reprise.broker.it.campaign.Campaign;
 import io.reprise.broker.it.console.PriceFeed;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
@@ -10,6 +11,7 @@ import io.reprise.broker.it.manual.PageShell;
 import io.reprise.broker.it.server.ClusterNode;
 import io.reprise.broker.it.shop.MailService;
 import io.reprise.broker.it.shop.Shop;
+import io.reprise.broker.it.shop.checkout.CheckoutBean;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.TestSchema;
 import java.nio.file.Path;
@@ -27,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Two nodes of the previous release, with a full replay log and a backlog, are upgraded, taken back and upgraded again. Meanwhile the
- * shop takes orders, and a browser shows its prices.
+ * shop takes orders, a browser shows its prices, and the beans of an {@link AheadLoad} are busy.
  */
 @Tag("system")
 class ShopUpgradeIT {
@@ -53,6 +55,7 @@ class ShopUpgradeIT {
     private int orders;
     private PriceFeed prices;
     private ShopBacklog backlog;
+    private AheadLoad ahead;
 
     @ParameterizedTest
     @EnumSource(Shop.Transactions.class)
@@ -65,6 +68,9 @@ class ShopUpgradeIT {
             PageShell.wrapDatabaseClients(folder, database);
             mail.start();
             shop.start(previous);
+            shop.openCheckout();
+            ahead = new AheadLoad(folder.resolve("ahead"), shop::broker, 2);
+            ahead.start(shop::deploy);
             backlog = new ShopBacklog(shop, Campaign.backlog());
             backlog.consumeScattered();
             prices = new PriceFeed(shop::api);
@@ -75,6 +81,7 @@ class ShopUpgradeIT {
 
             upgradeTwice(shop, previous);
             assertEveryOrderIsComplete(shop);
+            assertBeansRunAhead(database);
             if (Campaign.isLongForm()) {
                 awaitPagedIndex(database);
             }
@@ -99,6 +106,18 @@ class ShopUpgradeIT {
             prices.changeDurably();
             boards.awaitMirror();
         }
+    }
+
+    /** The stall can last long enough for a takeover, so it is checked as a fault. */
+    private void assertBeansRunAhead(EmbeddedMariaDb database) throws Exception {
+        ahead.holdBacklog();
+        database.pause();
+        try {
+            ahead.runAhead();
+        } finally {
+            database.resume();
+        }
+        ahead.checkAfterFault();
     }
 
     /** Logs one message a commit, until each order has to trim one. */
@@ -147,8 +166,11 @@ class ShopUpgradeIT {
         shop.command().run("nodes hand-over " + nodes.get(0).name()).ok();
         for (int index : List.of(1, 0)) {
             shop.useNode(1 - index);
+            ahead.sendSlowWork();
             orderDuring(shop, () -> maintenance.accept(nodes.get(index)));
             Shop.QUEUES.forEach(queue -> shop.broker().awaitConsumers(queue, nodes.size(), Shop.TIMEOUT));
+            ahead.awaitConsumers();
+            ahead.checkNothingRepeated();
             boards.awaitOrdinary();
             backlog.consumeScattered();
         }
@@ -183,6 +205,7 @@ class ShopUpgradeIT {
     }
 
     private void assertEveryOrderIsComplete(Shop shop) throws SQLException {
+        shop.broker().awaitDrained(CheckoutBean.QUEUE, Shop.TIMEOUT);
         Shop.QUEUES.forEach(queue -> shop.broker().awaitDrained(queue, Shop.TIMEOUT));
         assertThat(shop.deadLetters()).isEmpty();
         await().atMost(Shop.TIMEOUT).until(shop::transactionRecords, List::isEmpty);

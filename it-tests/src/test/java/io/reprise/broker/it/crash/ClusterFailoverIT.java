@@ -2,6 +2,7 @@ package io.reprise.broker.it.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.it.ahead.AheadLoad;
 import io.reprise.broker.it.campaign.Campaign;
 import io.reprise.broker.it.cluster.ProtocolChecks;
 import io.reprise.broker.it.server.ClusterNode;
@@ -20,6 +21,7 @@ class ClusterFailoverIT {
     void losesAndRepeatsNothingWhenTheOwnerIsKilledBetweenPrepareAndCommit() throws Exception {
         try (ClusterStack stack = new ClusterStack("cluster-failover")) {
             stack.start(1_000, 130);
+            AheadLoad ahead = stack.startBeansAhead();
             new ProtocolChecks(stack.owner(), stack.other(stack.owner()), SuiteUsers.SUITE).run();
             try (ClusterLoad load = new ClusterLoad(stack, new Random(Campaign.seed()))) {
                 load.awaitService(stack.nodes());
@@ -28,13 +30,18 @@ class ClusterFailoverIT {
                 stack.startReplay();
                 stack.holdTransaction(owner, CrashPoint.CommitPhase.LAST_PREPARE);
 
+                ahead.holdBacklog();
+                owner.cutOffFromDatabase();
+                ahead.runAhead();
                 owner.server().kill();
+                owner.reconnect();
 
                 load.awaitService(List.of(survivor));
                 assertThat(stack.owner()).isSameAs(survivor);
                 assertThat(survivor.client().preparedBranches())
                         .as("branches of the killed node")
                         .isPositive();
+                ahead.checkAfterFault();
 
                 load.stop(survivor);
                 stack.releaseTransaction();

@@ -2,6 +2,7 @@ package io.reprise.broker.it.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.it.ahead.AheadLoad;
 import io.reprise.broker.it.campaign.Campaign;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.database.GaleraCluster;
@@ -118,6 +119,13 @@ final class ClusterStack implements AutoCloseable {
         Publishers.fill(owner.server().httpUri(), Replayed.TOPIC, replayed, 10_000);
         client.changeReplayLog(REPLAY_LOG, Map.of("ingressEnabled", false));
         client.subscribe(Replayed.QUEUE, Replayed.TOPIC);
+    }
+
+    /** Adds beans that run ahead of their commits. */
+    AheadLoad startBeansAhead() throws IOException {
+        AheadLoad beans = new AheadLoad(folder.resolve("ahead"), () -> owner().client(), nodes().size());
+        beans.start(cluster::deploy);
+        return beans;
     }
 
     void startReplay() {

@@ -1,10 +1,19 @@
 package io.reprise.broker.it.crash;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.reprise.broker.it.ahead.AheadLoad;
 import io.reprise.broker.it.campaign.Campaign;
+import io.reprise.broker.it.server.ServerManagement;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import org.awaitility.Awaitility;
+import org.jboss.as.controller.client.helpers.Operations;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -12,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Kills the server or the database under load. The load has 8 publishers, and two beans with 15 and 5 sessions that
- * write to an XA datasource and forward messages.
+ * write to an XA datasource and forward messages. Every third kill also hits the beans of an {@link AheadLoad}, which are then at their bounds.
  */
 @Tag("system")
 @Tag("smoke")
@@ -22,10 +31,13 @@ class CrashIT {
     private static final int MESSAGES_AFTER_RESTART = 20;
 
     private static CrashStack stack;
+    private static AheadLoad ahead;
 
     @BeforeAll
     static void start() throws Exception {
         stack = CrashStack.start();
+        ahead = new AheadLoad(LoadFolder.path().resolve("ahead"), stack::client, 1);
+        ahead.start(stack.server().management()::deploy);
     }
 
     @AfterAll
@@ -50,10 +62,20 @@ class CrashIT {
             publishers.addAll(load.names());
             load.awaitAcknowledged(target);
             stack.stallInEveryPhase();
-            stack.killServer();
+            if (includesBeansAhead(round)) {
+                runAheadOfStalledDatabase();
+                stack.killServer();
+                stack.resumeDatabase();
+            } else {
+                stack.killServer();
+            }
 
             load.awaitRequestsEnded();
             stack.restartServer();
+            if (includesBeansAhead(round)) {
+                ahead.awaitConsumers();
+                ahead.checkAfterFault();
+            }
             // In about half of the rounds, the next load starts while recovery from the kill is still running.
             if (random.nextBoolean() || round == Campaign.rounds()) {
                 stack.awaitSettled();
@@ -78,7 +100,10 @@ class CrashIT {
             Campaign.log("database kill " + round + " of seed " + seed + " after " + target + " messages");
             load.awaitAcknowledged(load.acknowledged() + target);
 
-            stack.database().kill();
+            if (includesBeansAhead(round)) {
+                runAheadOfStalledDatabase();
+            }
+            stack.killDatabase();
 
             long before = load.acknowledged();
             stack.database().start();
@@ -86,6 +111,9 @@ class CrashIT {
             load.awaitAcknowledged(before + MESSAGES_AFTER_RESTART);
             Duration resumeTime = Duration.ofNanos(System.nanoTime() - restartNanos);
             longest = resumeTime.compareTo(longest) > 0 ? resumeTime : longest;
+            if (includesBeansAhead(round)) {
+                ahead.checkAfterFault();
+            }
         }
 
         load.stop();
@@ -97,6 +125,57 @@ class CrashIT {
                 Campaign.rounds(),
                 "" + seed,
                 ledger.summary() + "; publishing again at most " + longest.toMillis() + " ms after the database");
+    }
+
+    @Test
+    void aSuspensionWaitsForBeansThatRanAheadAndRepeatsNothing() throws Exception {
+        ServerManagement management = stack.server().management();
+        stopWhileBeansAreAhead(() -> management.call(Operations.createOperation("suspend")));
+
+        management.call(Operations.createOperation("resume"));
+
+        ahead.awaitConsumers();
+        ahead.checkNothingRepeated();
+    }
+
+    @Test
+    @Tag("campaign")
+    void aCleanStopWaitsForBeansThatRanAheadAndRepeatsNothing() throws Exception {
+        stopWhileBeansAreAhead(stack.server()::stop);
+
+        stack.restartServer();
+
+        ahead.awaitConsumers();
+        ahead.checkNothingRepeated();
+    }
+
+    /** The database answers again only when the server has begun to stop its beans. */
+    private static void stopWhileBeansAreAhead(Runnable stop) throws Exception {
+        runAheadOfStalledDatabase();
+        int before = serverLog().length();
+        CompletableFuture<Void> stopping = CompletableFuture.runAsync(stop);
+        try {
+            Awaitility.await("the server to begin its suspension")
+                    .atMost(CrashStack.TIMEOUT)
+                    .until(() -> serverLog().indexOf("Suspending server", before) >= 0);
+        } finally {
+            stack.resumeDatabase();
+        }
+        stopping.join();
+    }
+
+    private static String serverLog() throws IOException {
+        return Files.readString(stack.server().log(), ISO_8859_1);
+    }
+
+    private static boolean includesBeansAhead(int round) {
+        return round % 3 == 1;
+    }
+
+    private static void runAheadOfStalledDatabase() throws Exception {
+        ahead.holdBacklog();
+        stack.stallDatabase();
+        ahead.runAhead();
     }
 
     private static Ledger verifyPublishers(List<String> publishers) throws Exception {

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -53,6 +54,8 @@ final class CrashStack implements AutoCloseable {
     private final EffectDatabase effects;
     private final WildFlyServer server;
     private final Map<Long, Long> endTimes = new HashMap<>();
+
+    private OptionalLong stallMillis = OptionalLong.empty();
 
     private CrashStack(
             EmbeddedMariaDb database,
@@ -175,10 +178,26 @@ final class CrashStack implements AutoCloseable {
         return server;
     }
 
-    /** Kills the server, and records the time. */
+    /** Kills the server, and records the last time at which it could store anything. */
     void killServer() {
-        endTimes.put(server.pid(), System.currentTimeMillis());
+        endTimes.put(server.pid(), stallMillis.orElseGet(System::currentTimeMillis));
         server.kill();
+    }
+
+    /** Freezes the broker's database until {@link #resumeDatabase} or {@link #killDatabase}. */
+    void stallDatabase() {
+        stallMillis = OptionalLong.of(System.currentTimeMillis());
+        database.pause();
+    }
+
+    void resumeDatabase() {
+        database.resume();
+        stallMillis = OptionalLong.empty();
+    }
+
+    void killDatabase() {
+        database.kill();
+        stallMillis = OptionalLong.empty();
     }
 
     /** Swaps the broker in the content repository of the killed server, so that the deployed version gets no chance to recover. */
@@ -297,6 +316,9 @@ final class CrashStack implements AutoCloseable {
 
     @Override
     public void close() {
+        if (stallMillis.isPresent()) {
+            resumeDatabase();
+        }
         server.close();
         database.close();
         applicationDatabase.close();

@@ -16,6 +16,7 @@ import io.reprise.broker.it.server.WildFlyServer;
 import io.reprise.broker.it.shop.app.MailBean;
 import io.reprise.broker.it.shop.app.OrderBean;
 import io.reprise.broker.it.shop.app.UpdateBean;
+import io.reprise.broker.it.shop.checkout.CheckoutBean;
 import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.TestSchema;
@@ -76,6 +77,8 @@ public final class Shop implements AutoCloseable {
 
     /** The server that takes the requests. */
     private volatile WildFlyServer server;
+
+    private volatile String ordersPath = "/shop/orders";
 
     /** Creates the tables and configures a single server, with further system properties. */
     public Shop(EmbeddedMariaDb database, MailService mail, Transactions transactions, Map<String, String> properties)
@@ -154,6 +157,16 @@ public final class Shop implements AutoCloseable {
         QUEUES.forEach(queue -> broker.awaitConsumers(queue, servers.size(), TIMEOUT));
     }
 
+    /** Deploys the {@link CheckoutBean}, through which all further orders pass in any order. */
+    public void openCheckout() {
+        broker().createQueue(CheckoutBean.QUEUE, Map.of("accessType", "non-exclusive", "maxRedelivery", MAX_ATTEMPTS));
+        deploy(ShrinkWrap.create(WebArchive.class, "checkout.war")
+                .addClass(CheckoutBean.class)
+                .addAsWebInfResource(EmptyAsset.INSTANCE, "beans.xml"));
+        broker().awaitConsumers(CheckoutBean.QUEUE, servers.size(), TIMEOUT);
+        ordersPath = "/shop/checkouts";
+    }
+
     /** Returns the server that takes the requests. */
     public WildFlyServer server() {
         return server;
@@ -196,7 +209,7 @@ public final class Shop implements AutoCloseable {
 
     /** Places orders of the form {@code <id>,<invoice>,<customer>,<PAID or UNPAID>}. */
     public void order(Stream<String> orders) throws IOException, InterruptedException {
-        post("/shop/orders", orders);
+        post(ordersPath, orders);
     }
 
     public void cancel(IntStream ids) throws IOException, InterruptedException {

@@ -1,5 +1,6 @@
 package io.reprise.broker.it.shop.app;
 
+import io.reprise.broker.it.shop.checkout.CheckoutBean;
 import jakarta.inject.Inject;
 import jakarta.jms.JMSConnectionFactory;
 import jakarta.jms.JMSContext;
@@ -10,7 +11,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
 /** Takes orders and urgent cancellations, one on each line of a POST. A GET returns the number of failed calls to the mail service. */
-@WebServlet({"/orders", "/cancellations", "/failed-calls"})
+@WebServlet({"/orders", "/checkouts", "/cancellations", "/failed-calls"})
 public class ShopServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
@@ -21,10 +22,11 @@ public class ShopServlet extends HttpServlet {
     @Override
     protected void doPost(HttpServletRequest request, HttpServletResponse response) throws IOException {
         for (String line : request.getReader().lines().toList()) {
-            if (request.getServletPath().equals("/orders")) {
-                jms.createProducer().send(jms.createQueue(OrderBean.QUEUE), line);
-            } else {
-                jms.createProducer().setPriority(9).send(jms.createQueue(UpdateBean.QUEUE), "cancel " + line);
+            switch (request.getServletPath()) {
+                case "/orders" -> jms.createProducer().send(jms.createQueue(OrderBean.QUEUE), line);
+                case "/checkouts" -> jms.createProducer().send(jms.createQueue(CheckoutBean.QUEUE), line);
+                default ->
+                    jms.createProducer().setPriority(9).send(jms.createQueue(UpdateBean.QUEUE), "cancel " + line);
             }
         }
     }
