@@ -58,7 +58,7 @@ class CrashIT {
         for (int round = 1; round <= Campaign.rounds(); round++) {
             int target = Campaign.randomMessageCount(random);
             Campaign.log("server kill " + round + " of seed " + seed + " after " + target + " messages");
-            Publishers load = Publishers.start(stack.server().httpUri(), "s" + round, random, true);
+            Publishers load = Publishers.startInserting(stack.server().httpUri(), "s" + round, random, true);
             publishers.addAll(load.names());
             load.awaitAcknowledged(target);
             stack.stallInEveryPhase();
@@ -92,7 +92,7 @@ class CrashIT {
     void everyAcknowledgedMessageIsProcessedOnceWhenDatabaseIsKilled() throws Exception {
         long seed = Campaign.seed();
         Random random = new Random(seed);
-        Publishers load = Publishers.start(stack.server().httpUri(), "d", random, false);
+        Publishers load = Publishers.startInserting(stack.server().httpUri(), "d", random, false);
         Duration longest = Duration.ZERO;
 
         for (int round = 1; round <= Campaign.rounds(); round++) {
