@@ -254,8 +254,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
                     flow.bean(),
                     new FlowCommits(vpn, endpoint::ordersGroups, interruptedCommits),
                     new UnconfirmedLimit(
-                            maxUnconfirmedMessages(),
-                            engine.broker().shared(ServerMemory.class, ServerMemory::new)),
+                            maxUnconfirmedMessages(), engine.broker().shared(ServerMemory.class, ServerMemory::new)),
                     () -> partners(all));
             flow.delivery()
                     .start(
@@ -266,7 +265,9 @@ public final class EndpointActivation implements Activation, ManagedActivation {
 
         /** A last attempt waits for its commit [ADR 57], and with a limit of 1 every attempt is the last. */
         private int maxUnconfirmedMessages() {
-            return endpoint.allowsOneAttempt() ? 0 : settings.delivery().unconfirmed().maxMessages();
+            return endpoint.allowsOneAttempt()
+                    ? 0
+                    : settings.delivery().unconfirmed().maxMessages();
         }
 
         private List<BoundBean> partners(Activations all) {

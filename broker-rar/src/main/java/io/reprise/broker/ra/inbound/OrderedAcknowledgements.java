@@ -40,7 +40,12 @@ final class OrderedAcknowledgements implements RunAhead {
     private boolean interrupted;
 
     /** @param executor submits the next commit, which the committer must not do [LOG.md L5] */
-    OrderedAcknowledgements(CreditReceiver receiver, VpnAccess access, UnconfirmedLimit limit, Executor executor, StopTimeout stopTimeout) {
+    OrderedAcknowledgements(
+            CreditReceiver receiver,
+            VpnAccess access,
+            UnconfirmedLimit limit,
+            Executor executor,
+            StopTimeout stopTimeout) {
         this.receiver = receiver;
         this.access = access;
         this.limit = limit;
@@ -162,7 +167,8 @@ final class OrderedAcknowledgements implements RunAhead {
 
     private void submitCollected() {
         if (!collected.isEmpty()) {
-            UnconfirmedCommit next = new UnconfirmedCommit(collected, access, limit, collectedShare, stopTimeout.nowMillis());
+            UnconfirmedCommit next =
+                    new UnconfirmedCommit(collected, access, limit, collectedShare, stopTimeout.nowMillis());
             collected = new WorkUnit();
             collectedShare = Share.NONE;
             submitted = next;

@@ -22,7 +22,12 @@ final class ParallelAcknowledgements implements RunAhead {
     private final Queue<UnconfirmedCommit> unconfirmed = new ConcurrentLinkedQueue<>();
 
     /** @param executor settles failed acknowledgements, which the committer must not do [LOG.md L5] */
-    ParallelAcknowledgements(CreditReceiver receiver, VpnAccess access, UnconfirmedLimit limit, Executor executor, StopTimeout stopTimeout) {
+    ParallelAcknowledgements(
+            CreditReceiver receiver,
+            VpnAccess access,
+            UnconfirmedLimit limit,
+            Executor executor,
+            StopTimeout stopTimeout) {
         this.receiver = receiver;
         this.access = access;
         this.limit = limit;

@@ -160,10 +160,12 @@ final class PresenterFactory {
         }
         StopTimeout stopTimeout = new StopTimeout(settings.stopTimeout(), environment.clock());
         if (settings.maxSession() == 1) {
-            return new OrderedAcknowledgements(receiver, flow.vpn(), flow.unconfirmed(), environment.shortTasks(), stopTimeout);
+            return new OrderedAcknowledgements(
+                    receiver, flow.vpn(), flow.unconfirmed(), environment.shortTasks(), stopTimeout);
         }
         if (!transacted) {
-            return new ParallelAcknowledgements(receiver, flow.vpn(), flow.unconfirmed(), environment.shortTasks(), stopTimeout);
+            return new ParallelAcknowledgements(
+                    receiver, flow.vpn(), flow.unconfirmed(), environment.shortTasks(), stopTimeout);
         }
         // Each spare session would add its own consumerMaxRate.
         return settings.maxRatePerSecond() > 0 ? RunAhead.NONE : new TurnHandover(seat, flow.unconfirmed());

@@ -22,7 +22,12 @@ final class UnconfirmedCommit {
     private volatile @Nullable CommitOutcome outcome;
 
     /** Submits the work, and releases its share of the limit when it has an outcome. */
-    UnconfirmedCommit(WorkUnit work, VpnAccess access, UnconfirmedLimit limit, UnconfirmedLimit.Share share, long submittedMillis) {
+    UnconfirmedCommit(
+            WorkUnit work,
+            VpnAccess access,
+            UnconfirmedLimit limit,
+            UnconfirmedLimit.Share share,
+            long submittedMillis) {
         this.submittedMillis = submittedMillis;
         this.work = work;
         this.limit = limit;

@@ -8,6 +8,7 @@ import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.Latches;
 import io.reprise.broker.engine.fixture.ScriptedBean;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
+import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.FlowView;
 import io.reprise.broker.model.management.ReplayLogSettings;
@@ -21,15 +22,14 @@ import io.reprise.broker.model.replay.RecoveryRequest;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.replay.RestorePoints;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.fake.ForeignResource;
 import io.reprise.broker.ra.fake.TestTransactions;
 import io.reprise.broker.ra.inbound.UnconfirmedLimit.ServerMemory;
-import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.spi.consumer.ConsumerFlow;
-import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -305,8 +305,9 @@ class RunAheadTest {
     }
 
     private void failFirstMessage() {
-        try (ConsumerFlow flow =
-                        engine.broker().redelivery().bindFlow(CALLER, new BindRequest(EndpointKind.QUEUE, "q", "test"));
+        try (ConsumerFlow flow = engine.broker()
+                        .redelivery()
+                        .bindFlow(CALLER, new BindRequest(EndpointKind.QUEUE, "q", "test"));
                 ConsumerSession session = flow.openSession()) {
             assertThat(session.present(Objects.requireNonNull(session.take(Duration.ofMinutes(1)))))
                     .isTrue();

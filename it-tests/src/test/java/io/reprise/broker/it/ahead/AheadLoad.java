@@ -116,7 +116,8 @@ public final class AheadLoad {
     public void runAhead() throws IOException {
         Files.delete(folder.resolve(RecordingBean.GATE));
         for (BeanKind kind : BeanKind.FED) {
-            // The relay's spare sessions depend on the threads that other beans leave, and a cluster's owner soon loses its VPN.
+            // The relay's spare sessions depend on the threads that other beans leave, and a cluster's owner soon loses
+            // its VPN.
             boolean reachesBound = nodes == 1 && kind != BeanKind.RELAY;
             awaitCalls(kind, reachesBound ? kind.bound() : Math.min(kind.bound(), kind.sessions * nodes + 4));
         }

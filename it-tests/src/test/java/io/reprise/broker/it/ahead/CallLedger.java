@@ -18,7 +18,8 @@ record CallLedger(BeanKind kind, List<Call> calls) {
 
     /** Each of the numbers has arrived as exactly one message, and no other has. */
     void assertOneMessageEach(Collection<Integer> numbers) {
-        Map<Integer, Set<String>> ids = calls.stream().collect(groupingBy(Call::number, mapping(Call::messageId, toSet())));
+        Map<Integer, Set<String>> ids =
+                calls.stream().collect(groupingBy(Call::number, mapping(Call::messageId, toSet())));
         assertThat(ids.keySet()).as("messages of %s", kind).containsExactlyInAnyOrderElementsOf(numbers);
         assertThat(ids.values()).as("doubled messages of %s", kind).allMatch(same -> same.size() == 1);
     }
@@ -42,9 +43,11 @@ record CallLedger(BeanKind kind, List<Call> calls) {
         counts().forEach((number, counts) -> assertThat(counts)
                 .as("delivery counts of message %d of %s", number, kind)
                 .isIn(List.of(1), List.of(1, 2), recorded.contains(number) ? List.of(1, 2) : List.of(1, 1)));
-        repeated().stream().collect(groupingBy(Call::pid)).forEach((pid, ofNode) -> assertThat(ofNode.size())
-                .as("messages that %s got again after process %d", kind, pid)
-                .isLessThanOrEqualTo(kind.bound()));
+        repeated().stream()
+                .collect(groupingBy(Call::pid))
+                .forEach((pid, ofNode) -> assertThat(ofNode.size())
+                        .as("messages that %s got again after process %d", kind, pid)
+                        .isLessThanOrEqualTo(kind.bound()));
     }
 
     /** The bean never skipped a message, so those that came again came in order. */
@@ -52,7 +55,8 @@ record CallLedger(BeanKind kind, List<Call> calls) {
         int previous = 0;
         for (Call call : calls) {
             assertThat(call.number())
-                    .as(() -> "a message of " + kind + " in " + calls.stream().map(Call::number).toList())
+                    .as(() -> "a message of " + kind + " in "
+                            + calls.stream().map(Call::number).toList())
                     .isLessThanOrEqualTo(previous + 1);
             previous = call.number();
         }
