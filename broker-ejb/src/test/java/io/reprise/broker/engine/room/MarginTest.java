@@ -16,6 +16,7 @@ import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.memory.SharedRoom;
 import io.reprise.broker.model.topic.TopicName;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -183,6 +184,19 @@ class MarginTest extends RoomFixture {
 
         send(10, 1, message(OFFLINE, 5_000));
         assertThat(routeToSubscription()).isEqualTo(RouteView.Outcome.REFUSES);
+    }
+
+    @Test
+    void aSubscriptionCanRefuseItsSenderInsteadOfBeingSkipped() {
+        subscribeOffline();
+        EndpointSettings refusing = EndpointSettings.clientCreated(TOPIC_ENDPOINT)
+                .with(Map.of("rejectMsgToSenderOnDiscardBehavior", "always"));
+        broker.administration.changeEndpoint(TOPIC_ENDPOINT, OFFLINE, refusing, -1);
+        fill(i -> message(STALLED, 5_000));
+
+        long confirmed = send(200, 1, message(OFFLINE, 5_000));
+
+        assertThat(storedOffline()).isEqualTo(confirmed).isBetween(1L, 199L);
     }
 
     private RouteView.Outcome routeToSubscription() {
