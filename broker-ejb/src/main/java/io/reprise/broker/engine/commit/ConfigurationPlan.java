@@ -18,9 +18,9 @@ public record ConfigurationPlan(List<Effect> effects, Consumer<ConfigurationWrit
     /** A plan that changes nothing. */
     public static final ConfigurationPlan NOTHING = new ConfigurationPlan(List.of(), writes -> {}, () -> {});
 
-    /** Returns a plan that writes only its entry, which needs no transaction [LOG.md L1]. */
-    public static ConfigurationPlan withoutEntities(List<Effect> effects, Runnable apply) {
-        return new ConfigurationPlan(effects, NO_ENTITIES, apply);
+    /** Returns a plan that writes only an empty entry, which needs no transaction [LOG.md L1]. */
+    public static ConfigurationPlan withoutEntities(Runnable apply) {
+        return new ConfigurationPlan(List.of(), NO_ENTITIES, apply);
     }
 
     boolean hasEntities() {

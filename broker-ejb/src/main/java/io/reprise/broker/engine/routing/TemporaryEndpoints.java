@@ -150,7 +150,7 @@ public final class TemporaryEndpoints implements BackgroundTask {
         EndpointConfig existing = core.directory().byName(owner.kind, owner.name);
         if (existing != null) {
             requireSame(existing, settings, topics);
-            return ConfigurationPlan.withoutEntities(List.of(), () -> addOwner(owner));
+            return ConfigurationPlan.withoutEntities(() -> addOwner(owner));
         }
         ConfigurationPlan creation =
                 plan(state, steps -> steps.create(owner.kind, owner.name, settings, topics), () -> addOwner(owner));
@@ -186,10 +186,10 @@ public final class TemporaryEndpoints implements BackgroundTask {
         EndpointConfig owned = core.directory().byName(owner.kind, owner.name);
         Set<Owner> currentOwners = owned == null ? Set.of() : owners.getOrDefault(owned.id(), Set.of());
         if (owned == null || !currentOwners.contains(owner)) {
-            return ConfigurationPlan.withoutEntities(List.of(), () -> {});
+            return ConfigurationPlan.withoutEntities(() -> {});
         }
         if (currentOwners.size() > 1) {
-            return ConfigurationPlan.withoutEntities(List.of(), () -> currentOwners.remove(owner));
+            return ConfigurationPlan.withoutEntities(() -> currentOwners.remove(owner));
         }
         return planDeletion(state, owned);
     }
