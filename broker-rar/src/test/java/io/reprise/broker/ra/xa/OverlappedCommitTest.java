@@ -342,7 +342,8 @@ class OverlappedCommitTest {
 
             @Override
             public void enlistAfterOtherBranches(XAResource resource) {
-                if (order.second() == Position.AS_ENLISTED) {
+                // The server would take a resource at the end for a non-XA one, and enlist nothing.
+                if (order == Order.BEAN_DATABASE_SECOND || order == Order.DATABASE_BEAN_SECOND) {
                     server.enlistAfterOtherBranches(resource);
                 } else {
                     enlist(order.second().of(resource));

@@ -1,11 +1,11 @@
 package io.reprise.broker.ra.xa;
 
-import com.arjuna.ats.jta.resources.EndXAResource;
 import com.arjuna.ats.jta.resources.LastResourceCommitOptimisation;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import org.jboss.tm.FirstResource;
+import org.jboss.tm.LastResource;
 
 /** Where Narayana calls a resource among the others, which it decides by the resource's type. */
 enum Position {
@@ -25,7 +25,8 @@ enum Position {
 
     private record Start(XAResource target) implements Forwarding, FirstResource {}
 
-    private record End(XAResource target) implements Forwarding, EndXAResource {}
+    /** Outside WildFly, this marker changes only the order, and the resource still has both phases. */
+    private record End(XAResource target) implements Forwarding, LastResource {}
 
     private record Last(XAResource target) implements Forwarding, LastResourceCommitOptimisation {}
 
