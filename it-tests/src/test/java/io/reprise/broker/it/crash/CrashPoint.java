@@ -1,9 +1,15 @@
 package io.reprise.broker.it.crash;
 
-import com.arjuna.ats.jta.resources.EndXAResource;
-import com.arjuna.ats.jta.resources.StartXAResource;
+import com.arjuna.ats.arjuna.coordinator.BasicAction;
+import com.arjuna.ats.arjuna.coordinator.RecordList;
+import jakarta.transaction.RollbackException;
+import jakarta.transaction.Synchronization;
+import jakarta.transaction.SystemException;
+import jakarta.transaction.TransactionManager;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,10 +20,12 @@ import java.util.stream.Stream;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
+import org.jboss.tm.FirstResource;
 
 /**
  * An XA resource that halts the JVM, or blocks, during a two-phase commit. Like any other resource, it stores its prepared
- * branches durably and takes part in recovery. The transaction manager orders it among the other resources by its type.
+ * branches durably and takes part in recovery. Narayana calls a {@code FirstResource} first, and the others in the order of
+ * their enlistment.
  */
 class CrashPoint implements XAResource {
 
@@ -45,12 +53,25 @@ class CrashPoint implements XAResource {
             return compareTo(LAST_PREPARE) <= 0;
         }
 
+        /** In a bean's transaction, the order is: the bean's resource, the database, the broker's second resource and its decision keeper. */
+        int laterResources() {
+            return switch (this) {
+                case FIRST_COMMIT -> 4;
+                case MIDDLE_PREPARE, MIDDLE_COMMIT -> 3;
+                case AFTER_DATABASE_PREPARE, AFTER_DATABASE_COMMIT -> 2;
+                case LAST_PREPARE, LAST_COMMIT -> 0;
+            };
+        }
+
         boolean isEnlistedAfterDatabase() {
             return this == AFTER_DATABASE_PREPARE || this == AFTER_DATABASE_COMMIT;
         }
     }
 
     private static final int HALT_EXIT_CODE = 137;
+
+    /** More than any of the broker's synchronizations uses [WILDFLY.md 46]. */
+    private static final int DEFERRALS = 10;
 
     private final CommitPhase phase;
     private boolean stalls;
@@ -60,11 +81,40 @@ class CrashPoint implements XAResource {
     }
 
     static CrashPoint at(CommitPhase phase) {
-        return switch (phase) {
-            case FIRST_COMMIT -> new FirstResource();
-            case MIDDLE_PREPARE, AFTER_DATABASE_PREPARE, MIDDLE_COMMIT, AFTER_DATABASE_COMMIT -> new CrashPoint(phase);
-            case LAST_PREPARE, LAST_COMMIT -> new LastResource(phase);
-        };
+        return phase == CommitPhase.FIRST_COMMIT ? new First() : new CrashPoint(phase);
+    }
+
+    /** Joins the thread's transaction. A last position must wait for the resources that the broker enlists just before the commit. */
+    void enlist(TransactionManager transactions, TransactionSynchronizationRegistry registry) {
+        if (phase.laterResources() > 0) {
+            enlistNow(transactions);
+            return;
+        }
+        registry.registerInterposedSynchronization(new Synchronization() {
+            private int deferrals;
+
+            @Override
+            public void beforeCompletion() {
+                if (deferrals++ < DEFERRALS) {
+                    registry.registerInterposedSynchronization(this);
+                } else {
+                    enlistNow(transactions);
+                }
+            }
+
+            @Override
+            public void afterCompletion(int status) {}
+        });
+    }
+
+    private void enlistNow(TransactionManager transactions) {
+        try {
+            if (!transactions.getTransaction().enlistResource(this)) {
+                throw new IllegalStateException("The transaction has refused the crash point");
+            }
+        } catch (RollbackException | SystemException failure) {
+            throw new IllegalStateException(failure);
+        }
     }
 
     /** Returns an instance for recovery. It never halts, because no crash is armed during recovery. */
@@ -72,15 +122,9 @@ class CrashPoint implements XAResource {
         return new CrashPoint(CommitPhase.MIDDLE_COMMIT);
     }
 
-    private static final class FirstResource extends CrashPoint implements StartXAResource {
-        FirstResource() {
+    private static final class First extends CrashPoint implements FirstResource {
+        First() {
             super(CommitPhase.FIRST_COMMIT);
-        }
-    }
-
-    private static final class LastResource extends CrashPoint implements EndXAResource {
-        LastResource(CommitPhase phase) {
-            super(phase);
         }
     }
 
@@ -168,9 +212,21 @@ class CrashPoint implements XAResource {
     }
 
     private void stallUntilKilled() throws IOException {
-        Files.createFile(LoadFolder.stalled(ProcessHandle.current().pid(), phase));
+        Files.writeString(
+                LoadFolder.stalled(ProcessHandle.current().pid(), phase), String.valueOf(countLaterResources()));
         while (true) {
             LockSupport.park();
+        }
+    }
+
+    /** Returns how many resources Narayana has yet to call in this phase, so that the test can check the position. */
+    private int countLaterResources() {
+        try {
+            Field remaining = BasicAction.class.getDeclaredField(phase.isPrepare() ? "pendingList" : "preparedList");
+            remaining.setAccessible(true);
+            return ((RecordList) remaining.get(BasicAction.Current())).size();
+        } catch (ReflectiveOperationException failure) {
+            throw new IllegalStateException(failure);
         }
     }
 

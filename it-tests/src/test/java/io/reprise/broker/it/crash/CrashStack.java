@@ -217,9 +217,14 @@ final class CrashStack implements AutoCloseable {
     void stallInEveryPhase() throws IOException {
         for (CrashPoint.CommitPhase phase : CrashPoint.CommitPhase.values()) {
             Files.createFile(LoadFolder.stallRequest(phase));
+            Path stalled = LoadFolder.stalled(server.pid(), phase);
             Awaitility.await("a transaction to stall at " + phase)
                     .atMost(TIMEOUT)
-                    .until(() -> Files.exists(LoadFolder.stalled(server.pid(), phase)));
+                    .until(() -> stalled.toFile().length() > 0);
+            assertThat(Files.readString(stalled))
+                    .as("resources after the crash point at %s", phase)
+                    .asInt()
+                    .isEqualTo(phase.laterResources());
         }
     }
 

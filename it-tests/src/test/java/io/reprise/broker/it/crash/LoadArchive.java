@@ -32,6 +32,7 @@ final class LoadArchive {
                 .addClasses(LoadSwitch.class, EffectTable.class, Work.class, Next.class, PreparedFile.class)
                 .addAsWebInfResource(EmptyAsset.INSTANCE, "beans.xml")
                 .addAsManifestResource(new StringAsset(DEPENDS_ON_BROKER_XML), "jboss-all.xml")
-                .setManifest(new StringAsset("Manifest-Version: 1.0\nDependencies: org.jboss.jts\n"));
+                .setManifest(new StringAsset(
+                        "Manifest-Version: 1.0\nDependencies: org.jboss.jts, org.jboss.jboss-transaction-spi\n"));
     }
 }

@@ -9,9 +9,8 @@ import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
-import jakarta.transaction.RollbackException;
-import jakarta.transaction.SystemException;
 import jakarta.transaction.TransactionManager;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import org.jboss.ejb3.annotation.ResourceAdapter;
 
 /** Names Artemis's adapter, and forwards each message in a transaction that can halt in the phase that the message names. */
@@ -24,13 +23,16 @@ public class NamedAdapterBean implements MessageListener {
     @Resource(lookup = "java:jboss/TransactionManager")
     private TransactionManager transactions;
 
+    @Resource
+    private TransactionSynchronizationRegistry registry;
+
     @Override
     public void onMessage(Message message) {
         try {
             String phase = message.getBody(String.class);
             context.createProducer().send(context.createQueue("out"), phase);
-            transactions.getTransaction().enlistResource(CrashPoint.at(CrashPoint.CommitPhase.valueOf(phase)));
-        } catch (JMSException | RollbackException | SystemException e) {
+            CrashPoint.at(CrashPoint.CommitPhase.valueOf(phase)).enlist(transactions, registry);
+        } catch (JMSException e) {
             throw new EJBException(e);
         }
     }

@@ -66,6 +66,7 @@ class NamedAdapterRecoveryIT {
                 .addClasses(NamedAdapterBean.class, CrashPoint.class, CrashPointRecovery.class)
                 .addClasses(LoadFolder.class, PreparedFile.class)
                 .addAsWebInfResource(EmptyAsset.INSTANCE, "beans.xml")
-                .setManifest(new StringAsset("Manifest-Version: 1.0\nDependencies: org.jboss.jts\n"));
+                .setManifest(new StringAsset(
+                        "Manifest-Version: 1.0\nDependencies: org.jboss.jts, org.jboss.jboss-transaction-spi\n"));
     }
 }

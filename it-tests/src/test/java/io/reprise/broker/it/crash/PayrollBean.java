@@ -13,9 +13,9 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import jakarta.jms.Queue;
-import jakarta.transaction.RollbackException;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.TransactionManager;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 
 /** Receives in the VPN {@code hr}, and sends to it and to {@code audit} in one transaction. The message says how that ends. */
 @JMSDestinationDefinition(name = "java:app/jms/out", interfaceName = "jakarta.jms.Queue", destinationName = "out")
@@ -44,6 +44,9 @@ public class PayrollBean implements MessageListener {
     @Resource(lookup = "java:jboss/TransactionManager")
     private TransactionManager transactions;
 
+    @Resource
+    private TransactionSynchronizationRegistry registry;
+
     @Override
     public void onMessage(Message message) {
         try {
@@ -53,20 +56,18 @@ public class PayrollBean implements MessageListener {
             if (!message.getJMSRedelivered()) {
                 follow(instruction);
             }
-        } catch (JMSException | RollbackException | SystemException e) {
+        } catch (JMSException | SystemException e) {
             throw new EJBException(e);
         }
     }
 
-    private void follow(String instruction) throws RollbackException, SystemException {
+    private void follow(String instruction) throws SystemException {
         switch (instruction) {
             case "commit" -> {}
             case "roll-back" -> transactions.setRollbackOnly();
             case "use-default" -> send(defaultFactory, instruction);
             default ->
-                transactions
-                        .getTransaction()
-                        .enlistResource(CrashPoint.at(CrashPoint.CommitPhase.valueOf(instruction)));
+                CrashPoint.at(CrashPoint.CommitPhase.valueOf(instruction)).enlist(transactions, registry);
         }
     }
 

@@ -68,7 +68,7 @@ class SecondTeamIT {
                 .addClasses(PayrollBean.class, CrashPoint.class, CrashPointRecovery.class)
                 .addClasses(LoadFolder.class, PreparedFile.class)
                 .addAsWebInfResource(EmptyAsset.INSTANCE, "beans.xml")
-                .setManifest(new StringAsset("Dependencies: org.jboss.jts\n"));
+                .setManifest(new StringAsset("Dependencies: org.jboss.jts, org.jboss.jboss-transaction-spi\n"));
     }
 
     @AfterAll

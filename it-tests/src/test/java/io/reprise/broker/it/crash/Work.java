@@ -9,10 +9,8 @@ import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
-import jakarta.transaction.RollbackException;
-import jakarta.transaction.SystemException;
-import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 
 /** Writes a row for each message and forwards a third of them, in the delivery's transaction. */
 @MessageDriven(
@@ -35,6 +33,9 @@ public class Work implements MessageListener {
 
     @Resource(lookup = "java:/TransactionManager")
     private TransactionManager transactions;
+
+    @Resource
+    private TransactionSynchronizationRegistry registry;
 
     @Inject
     private EffectTable effects;
@@ -69,13 +70,6 @@ public class Work implements MessageListener {
     }
 
     private void enlist(CrashPoint crashPoint) {
-        try {
-            Transaction transaction = transactions.getTransaction();
-            if (!transaction.enlistResource(crashPoint)) {
-                throw new IllegalStateException("The crashing resource isn't taken in");
-            }
-        } catch (RollbackException | SystemException failure) {
-            throw new IllegalStateException(failure);
-        }
+        crashPoint.enlist(transactions, registry);
     }
 }
