@@ -31,6 +31,10 @@ final class Search {
         });
     }
 
+    int runs() {
+        return runs;
+    }
+
     void assertClean() {
         System.err.println("Simulated " + runs + " runs; failures by rule: " + counts);
         if (!failures.isEmpty()) {

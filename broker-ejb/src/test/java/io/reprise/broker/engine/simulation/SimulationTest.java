@@ -1,10 +1,12 @@
 package io.reprise.broker.engine.simulation;
 
+import static io.reprise.broker.model.documentation.CampaignPage.format;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.consumer.Outcome;
+import io.reprise.broker.model.documentation.CampaignPage;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
@@ -301,7 +303,8 @@ class SimulationTest {
     @Test
     @Tag("campaign")
     void guaranteesHoldForTheWholeCampaign() {
-        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(Long.getLong("campaign.simulation", 600));
+        long seconds = Long.getLong("campaign.simulation", 600);
+        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         for (long seed = Seeds.seed(); System.nanoTime() - endNanos < 0; seed++) {
             boolean clustered = seed % CLUSTER_EVERY == 0;
             search.run(Trace.of(seed, clustered ? Trace.Mode.CLUSTER : Trace.Mode.SINGLE));
@@ -310,6 +313,10 @@ class SimulationTest {
             search.run(Trace.of(seed, clustered ? Trace.Mode.NEIGHBOUR_CLUSTER : Trace.Mode.NEIGHBOUR_SINGLE));
         }
         search.assertClean();
+        CampaignPage.report(
+                "Simulation",
+                format("%,d traces in %,d s, one in %d on three nodes", search.runs(), seconds, CLUSTER_EVERY),
+                "No rule was broken.");
     }
 
     /** Runs the traces that a failure printed, or else a sample. */

@@ -1,11 +1,13 @@
 package io.reprise.broker.engine.vpn;
 
+import static io.reprise.broker.model.documentation.CampaignPage.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.BrokerNode;
 import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.engine.vpn.FaultLedger.Event;
 import io.reprise.broker.it.process.FaultyProxy;
+import io.reprise.broker.model.documentation.CampaignPage;
 import io.reprise.broker.model.testing.Seeds;
 import io.reprise.broker.model.vpn.Broker;
 import java.io.IOException;
@@ -89,6 +91,12 @@ class FaultCampaignTest {
         assertThat(ledger.lost()).as("lost").isEmpty();
         assertThat(ledger.committedTwice()).as("committed twice").isEmpty();
         assertThat(ledger.wronglyDelivered()).as("wrongly delivered").isEmpty();
+        CampaignPage.report(
+                "Mixed faults",
+                format("%,d faults", injected),
+                format(
+                        "%,d acknowledgements were confirmed: 0 messages lost, 0 twice.",
+                        ledger.count(Event.ACKNOWLEDGED)));
     }
 
     private List<Fault> schedule() {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.UnaryOperator;
 
 /**
  * A page under {@code docs/} that is generated from declarations in the code. A test compares the page with the
@@ -28,9 +29,7 @@ public final class CheckedInDocument {
 
     /** Fails unless the page equals the generated text. */
     public void assertContentEquals(String expected) {
-        if ("write".equals(System.getProperty("reprise.docs"))) {
-            write(expected);
-        }
+        updateIfWriting(page -> expected);
         assertThat(read())
                 .as("%s is stale; produce it with: mvn package -Dreprise.docs=write", file.getFileName())
                 .isEqualTo(expected);
@@ -44,6 +43,12 @@ public final class CheckedInDocument {
         int start = page.indexOf(headingLine) + headingLine.length();
         int next = page.indexOf("\n## ", start);
         assertContentEquals(page.substring(0, start) + "\n" + expected + (next < 0 ? "" : page.substring(next)));
+    }
+
+    void updateIfWriting(UnaryOperator<String> change) {
+        if ("write".equals(System.getProperty("reprise.docs"))) {
+            write(change.apply(read()));
+        }
     }
 
     private String read() {

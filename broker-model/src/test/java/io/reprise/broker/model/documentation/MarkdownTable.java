@@ -40,6 +40,29 @@ public final class MarkdownTable {
         return this + "\n### " + heading + "\n\n" + last;
     }
 
+    /** Puts these rows into the page's table with the same titles. Each replaces the row with the same first cell, or else goes last. */
+    public String mergeInto(String page) {
+        List<String> lines =
+                new ArrayList<>(page.lines().map(line -> line + "\n").toList());
+        int start = lines.indexOf(line(titles));
+        if (start < 0) {
+            throw new AssertionError("The page has no table with the titles " + line(titles));
+        }
+        int length = (int) lines.stream()
+                .skip(start)
+                .takeWhile(line -> line.startsWith("|"))
+                .count();
+        List<String> table = lines.subList(start, start + length);
+        for (String row : rows) {
+            String firstCell = row.substring(0, row.indexOf(" |") + 2);
+            table.replaceAll(old -> old.startsWith(firstCell) ? row : old);
+            if (!table.contains(row)) {
+                table.add(row);
+            }
+        }
+        return String.join("", lines);
+    }
+
     private static String line(String... cells) {
         return Arrays.stream(cells)
                 .map(cell -> cell.replace("|", "\\|"))

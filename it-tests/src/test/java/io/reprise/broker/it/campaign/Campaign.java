@@ -15,8 +15,8 @@ import java.util.Random;
  * The sizes of long-running tests. The {@code campaign} profile sets them through system properties, and the defaults
  * give the short forms that every build runs.
  *
- * <p>Results are printed, and appended as table rows to {@code target/campaign/results.md}. The latest results are in
- * docs/campaigns.md.
+ * <p>Results are printed, and appended as table rows to {@code target/campaign/results.md}. The campaigns whose results are
+ * published use {@code CampaignPage} instead.
  */
 public final class Campaign {
 

@@ -2,6 +2,7 @@ package io.reprise.broker.it.cluster;
 
 import static io.reprise.broker.it.cluster.OrderCluster.LIMIT;
 import static io.reprise.broker.it.cluster.OrderCluster.cli;
+import static io.reprise.broker.model.documentation.CampaignPage.format;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertAll;
@@ -14,6 +15,8 @@ import io.reprise.broker.it.server.WildFlyHome;
 import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.SuiteUsers;
 import io.reprise.broker.it.suite.TestSchema;
+import io.reprise.broker.model.documentation.CampaignPage;
+import io.reprise.broker.model.format.FormatLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,6 +111,13 @@ class RollingUpgradeIT {
         step("taking back", second, this::takeBack);
         step("taking back", first, this::takeBack);
         upgradeBothAndFinalize();
+
+        CampaignPage.report(
+                "Rolling upgrade",
+                "Two nodes of release " + FormatLevel.PREVIOUS_RELEASE + ", with one kill",
+                format(
+                        "%,d sends were confirmed: 0 lost, 0 twice, 0 out of order.",
+                        cluster.ledger.confirmed().size()));
     }
 
     private void upgradeSecondAndMakeItTheOwner(Executable whileOldNodeOwns) throws Throwable {
@@ -182,11 +192,6 @@ class RollingUpgradeIT {
                 cluster::assertProcessedOnce,
                 () -> consumers.audit(first, cluster.ledger),
                 this::assertReleasedPointRecovers);
-        Campaign.recordResult(
-                "rolling upgrade",
-                1,
-                "-",
-                cluster.ledger.confirmed().size() + " confirmed, none lost, repeated or reordered");
     }
 
     private void finalizeWithAKill(ClusterNode node) throws SQLException, InterruptedException {

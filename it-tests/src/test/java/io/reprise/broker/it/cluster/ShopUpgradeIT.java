@@ -1,5 +1,6 @@
 package io.reprise.broker.it.cluster;
 
+import static io.reprise.broker.model.documentation.CampaignPage.format;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,6 +15,7 @@ import io.reprise.broker.it.shop.Shop;
 import io.reprise.broker.it.shop.checkout.CheckoutBean;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.TestSchema;
+import io.reprise.broker.model.documentation.CampaignPage;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -32,6 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * shop takes orders, a browser shows its prices, and the beans of an {@link AheadLoad} are busy.
  */
 @Tag("system")
+@Tag(CampaignPage.LONG_FORM)
 class ShopUpgradeIT {
 
     private static final int ORDERS_AT_ONCE = 3;
@@ -90,8 +93,13 @@ class ShopUpgradeIT {
             assertEveryOrderIsComplete(shop);
             assertVisitsReplayWithoutAGap(shop);
             backlog.consumeAll();
-            Campaign.recordResult(
-                    "upgrade under the shop, " + transactions, 1, "", orders + " orders, each processed once");
+            CampaignPage.report(
+                    "Upgrade under an application, " + transactions.title(),
+                    format(
+                            "%,d logged commits, a backlog of %,d, and %,d prices",
+                            VISIT_COUNT, Campaign.backlog(), PRICES),
+                    format("%,d orders were each processed once.", orders)
+                            + " The backlog stayed whole and in order, and the browser showed the right prices.");
         }
     }
 

@@ -1,13 +1,13 @@
 package io.reprise.broker.it.crash;
 
+import static io.reprise.broker.model.documentation.CampaignPage.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.campaign.Campaign;
 import io.reprise.broker.it.server.ClusterNode;
+import io.reprise.broker.model.documentation.CampaignPage;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -21,23 +21,25 @@ class ClusterCampaignIT {
 
     private final long seed = Campaign.seed();
     private final Random random = new Random(seed);
-    private final List<Duration> pauses = new ArrayList<>();
+    private final ClusterPauses pauses = new ClusterPauses();
     private int duringReplay;
 
     @Test
     void losesAndRepeatsNothingAndResumesWithinTenSeconds() throws Exception {
-        runFaults(false);
+        Ledger ledger = runFaults(false);
 
-        assertThat(Collections.max(pauses)).as("the longest pause").isLessThanOrEqualTo(MAX_PAUSE);
+        assertThat(pauses.longest()).as("the longest pause").isLessThanOrEqualTo(MAX_PAUSE);
+        report("Cluster faults, XA datasource", ledger);
+        CampaignPage.report(pauses.table());
     }
 
     /** The pauses depend on the application's pool here, so they are only reported. */
     @Test
     void losesAndRepeatsNothingWithTheBeansTableOnGalera() throws Exception {
-        runFaults(true);
+        report("Cluster faults, shared transactions", runFaults(true));
     }
 
-    private void runFaults(boolean shared) throws Exception {
+    private Ledger runFaults(boolean shared) throws Exception {
         List<ClusterFault> faults = faults();
         try (ClusterStack stack = new ClusterStack(shared ? "cluster-campaign-shared" : "cluster-campaign", shared)) {
             stack.start(Campaign.backlog(), 200 + 35 * faults.size());
@@ -47,10 +49,11 @@ class ClusterCampaignIT {
                 for (ClusterFault fault : faults) {
                     run(fault, stack, load);
                 }
-                report(shared ? "cluster faults, shared transactions" : "cluster faults", stack.audit(load.finish()));
+                Ledger ledger = stack.audit(load.finish());
+                assertThat(duringReplay).as("faults during the replay").isPositive();
+                return ledger;
             }
         }
-        assertThat(duringReplay).as("faults during the replay").isPositive();
     }
 
     private List<ClusterFault> faults() {
@@ -68,11 +71,11 @@ class ClusterCampaignIT {
         stack.holdTransaction(holder, moment);
         duringReplay += stack.isReplaying() ? 1 : 0;
         Campaign.log("fault %d of seed %d: %s; %s owns, %s is at %s"
-                .formatted(pauses.size() + 1, seed, fault, owner.name(), holder.name(), moment));
+                .formatted(pauses.count() + 1, seed, fault, owner.name(), holder.name(), moment));
 
         Duration pause = fault.run(stack, load, Duration.ofMillis(2_000 + random.nextInt(4_000)));
 
-        pauses.add(pause);
+        pauses.add(fault, pause);
         Campaign.log(fault + " paused the service for " + pause.toMillis() + " ms");
     }
 
@@ -88,17 +91,11 @@ class ClusterCampaignIT {
     }
 
     private void report(String name, Ledger ledger) {
-        List<Long> millis = pauses.stream().map(Duration::toMillis).sorted().toList();
-        Campaign.recordResult(
+        CampaignPage.report(
                 name,
-                pauses.size(),
-                "" + seed,
-                "%s; no branch in doubt; %d faults during the replay; backlog %d; median pause %d ms, longest %d ms"
-                        .formatted(
-                                ledger.summary(),
-                                duringReplay,
-                                Campaign.backlog(),
-                                millis.get(millis.size() / 2),
-                                Collections.max(millis)));
+                format(
+                        "%,d faults, %,d of them in a replay, with a backlog of %,d",
+                        pauses.count(), duringReplay, Campaign.backlog()),
+                ledger.summary() + " " + pauses.summary());
     }
 }

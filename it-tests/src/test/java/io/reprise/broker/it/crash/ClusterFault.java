@@ -44,6 +44,7 @@ record ClusterFault(Kind kind, Target target) {
             Kind.CUT_FROM_PEER, List.of(0, 3, 0, 0),
             Kind.REDEPLOY, List.of(3, 2, 1, 1));
 
+    /** No fault occurs twice unless each occurs once, so that a short campaign also fills the table of pauses. */
     static List<ClusterFault> schedule(int count, Random random) {
         List<ClusterFault> faults = new ArrayList<>();
         while (faults.size() < count) {
@@ -55,6 +56,9 @@ record ClusterFault(Kind kind, Target target) {
             }
         }
         Collections.shuffle(faults, random);
+        List<ClusterFault> distinct = faults.stream().distinct().toList();
+        distinct.forEach(faults::remove);
+        faults.addAll(0, distinct);
         return faults.subList(0, count);
     }
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.reprise.broker.it.ahead.AheadLoad;
 import io.reprise.broker.it.campaign.Campaign;
 import io.reprise.broker.it.server.ServerManagement;
+import io.reprise.broker.model.documentation.CampaignPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -49,6 +50,7 @@ class CrashIT {
 
     @Test
     @Tag("bench")
+    @Tag(CampaignPage.LONG_FORM)
     void everyAcknowledgedMessageIsProcessedOnceWhenServerIsKilledInEveryCommitPhase() throws Exception {
         long seed = Campaign.seed();
         Random random = new Random(seed);
@@ -83,12 +85,12 @@ class CrashIT {
             }
         }
 
-        DeliveryCountCheck counts = stack.checkCounts();
-        Campaign.recordResult(
-                "kill -9 of the server", Campaign.rounds(), "" + seed, ledger.summary() + "; " + counts.summary());
+        Campaign.log(stack.checkCounts().summary());
+        CampaignPage.report("Kills of the server, XA datasource", Campaign.rounds() + " kills", ledger.summary());
     }
 
     @Test
+    @Tag(CampaignPage.LONG_FORM)
     void everyAcknowledgedMessageIsProcessedOnceWhenDatabaseIsKilled() throws Exception {
         long seed = Campaign.seed();
         Random random = new Random(seed);
@@ -120,11 +122,8 @@ class CrashIT {
         stack.awaitSettled();
         Ledger ledger = verifyPublishers(load.names());
         stack.checkCounts();
-        Campaign.recordResult(
-                "kill -9 of the broker's database",
-                Campaign.rounds(),
-                "" + seed,
-                ledger.summary() + "; publishing again at most " + longest.toMillis() + " ms after the database");
+        Campaign.log("publishing again at most " + longest.toMillis() + " ms after the database");
+        CampaignPage.report("Kills of the database, XA datasource", Campaign.rounds() + " kills", ledger.summary());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.reprise.broker.it.crash;
 
+import static io.reprise.broker.model.documentation.CampaignPage.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -137,9 +138,11 @@ final class Ledger {
     }
 
     String summary() {
-        return acknowledged + " acknowledged, " + unknown + " of unknown outcome, " + processed
-                + " done, none missing, " + repeated
-                + (usesLastResources ? " repeated by a last resource" : " repeated");
+        String totals = format(
+                "%,d sends were confirmed, and %,d had an unknown outcome. %,d were processed: 0 lost, 0 twice",
+                acknowledged, unknown, processed);
+        return totals
+                + (usesLastResources ? format(" with XA, and %,d twice with a non-XA last resource.", repeated) : ".");
     }
 
     private Map<Integer, Integer> countRowsByNumber(String publisher, String step) throws SQLException {

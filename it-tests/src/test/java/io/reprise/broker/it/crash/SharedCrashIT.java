@@ -1,5 +1,6 @@
 package io.reprise.broker.it.crash;
 
+import static io.reprise.broker.model.documentation.CampaignPage.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.campaign.Campaign;
@@ -8,6 +9,7 @@ import io.reprise.broker.it.process.FaultyProxy;
 import io.reprise.broker.it.process.FaultyProxy.Fault;
 import io.reprise.broker.it.server.ApplicationDatasource.Kind;
 import io.reprise.broker.it.server.ServerSettings;
+import io.reprise.broker.model.documentation.CampaignPage;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -52,10 +54,19 @@ class SharedCrashIT {
     @EnumSource
     @Tag("campaign")
     void everyAcknowledgedMessageHasOneRowAndOneOutput(Kind kind) throws Exception {
-        run(kind, new Size(Campaign.rounds(), 2));
+        Size size = new Size(Campaign.rounds(), 2);
+
+        Ledger ledger = run(kind, size);
+
+        CampaignPage.report(
+                "Kills, shared " + (kind == Kind.XA ? "XA" : "non-XA") + " datasource",
+                format(
+                        "%,d server kills, %,d database kills, %,d interrupted commits",
+                        size.rounds(), size.rounds() * size.databaseKillsPerRound(), interruptedCommits),
+                ledger.summary());
     }
 
-    private void run(Kind kind, Size size) throws Exception {
+    private Ledger run(Kind kind, Size size) throws Exception {
         try (EmbeddedMariaDb database = CrashStack.startDatabase();
                 FaultyProxy commits = new FaultyProxy(database.port(), kind == Kind.XA ? "ONE PHASE" : "\3COMMIT")) {
             execute(
@@ -81,7 +92,7 @@ class SharedCrashIT {
                     runRound(round, size, stack, commits);
                 }
 
-                audit(kind, size, stack, effects);
+                return audit(stack, effects);
             }
         }
     }
@@ -117,8 +128,7 @@ class SharedCrashIT {
         interruptedCommits += cuts.size();
     }
 
-    private void audit(Kind kind, Size size, CrashStack stack, EffectDatabase effects)
-            throws IOException, SQLException {
+    private Ledger audit(CrashStack stack, EffectDatabase effects) throws IOException, SQLException {
         Campaign.log("waiting for empty queues and transaction logs");
         stack.awaitSettled();
         Ledger ledger = Ledger.withoutLastResources(effects);
@@ -132,18 +142,7 @@ class SharedCrashIT {
         for (String alarm : List.of("shared-datasource-unusable", "slot-locked")) {
             assertThat(stack.client().alarms(alarm)).as(alarm).isEmpty();
         }
-        Campaign.recordResult(
-                "kills with a shared " + (kind == Kind.XA ? "XA" : "non-XA") + " datasource",
-                size.rounds(),
-                "" + seed,
-                "%s; %d server kills, %d database kills, %d interrupted commits; %d rows, %d commits through slots"
-                        .formatted(
-                                ledger.summary(),
-                                size.rounds(),
-                                size.rounds() * size.databaseKillsPerRound(),
-                                interruptedCommits,
-                                rows,
-                                slotCommits));
+        return ledger;
     }
 
     private static void execute(EmbeddedMariaDb database, String... statements) throws SQLException {

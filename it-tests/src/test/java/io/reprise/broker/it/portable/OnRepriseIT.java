@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ArquillianTest
 @RunAsClient
 class OnRepriseIT extends PortableApplications implements DeclarationCases, LoginCases {
-    private static final int RELOADS = 50;
+    private static final int RELOADS = Integer.getInteger("campaign.reloads", 50);
     private static final String DEAD_LETTERS = "#DEAD_MSG_QUEUE";
     private static final Duration ALARM_TIMEOUT = Duration.ofSeconds(30);
     private static final String[] BRIDGE = {

@@ -1,10 +1,13 @@
 package io.reprise.broker.it.recovery;
 
+import static io.reprise.broker.model.documentation.CampaignPage.format;
+
 import io.reprise.broker.it.campaign.Campaign;
 import io.reprise.broker.it.server.ClusterNode;
 import io.reprise.broker.it.server.WildFlyCluster;
 import io.reprise.broker.it.suite.SuiteServer;
 import io.reprise.broker.it.suite.TestSchema;
+import io.reprise.broker.model.documentation.CampaignPage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -49,11 +52,10 @@ class RecoveryCampaignIT {
         }
         rounds.recover("round" + (ROUNDS - 5));
         rounds.recover("round" + (ROUNDS - 2));
-        Campaign.recordResult(
-                "Backups of a shared and an XA bean, restored and rolled forward",
-                ROUNDS,
-                String.valueOf(Campaign.seed()),
-                rounds.redone + " messages redone; no row missing, none twice");
+        CampaignPage.report(
+                "Recovery",
+                ROUNDS + " backups each of a shared and an XA bean",
+                format("%,d messages were redone: 0 rows missing, 0 twice.", rounds.redone));
     }
 
     private void killAndRestart(List<ClusterNode> victims, Bookings bookings) {

@@ -1,9 +1,11 @@
 package io.reprise.broker.it.recovery;
 
+import static io.reprise.broker.model.documentation.CampaignPage.format;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.it.campaign.Campaign;
 import io.reprise.broker.it.shop.Shop;
+import io.reprise.broker.model.documentation.CampaignPage;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -49,11 +51,12 @@ class ShopRecoveryIT {
                 Campaign.log(transactions + " round " + (round + 1) + "; redone so far: " + rounds.redone());
             }
             rounds.recoverAgain(CAMPAIGN_ROUNDS - 2, "--drop-sends --batch " + BATCH_SIZE);
-            Campaign.recordResult(
-                    "Backups of the shop with " + transactions + " transactions, restored and recovered in order",
-                    CAMPAIGN_ROUNDS,
-                    String.valueOf(Campaign.seed()),
-                    rounds.redone() + " messages redone; the same tables and receipts");
+            CampaignPage.report(
+                    "Ordered recovery, " + transactions.title(),
+                    CAMPAIGN_ROUNDS + " backups",
+                    format(
+                            "%,d messages were redone, with the same balances and receipts each time.",
+                            rounds.redone()));
         }
     }
 }

@@ -66,7 +66,11 @@ public final class Shop implements AutoCloseable {
     /** How the beans commit their rows with their messages. */
     public enum Transactions {
         XA,
-        SHARED
+        SHARED;
+
+        public String title() {
+            return this == XA ? "XA datasource" : "shared transactions";
+        }
     }
 
     private final HttpClient http =

@@ -1,7 +1,9 @@
 package io.reprise.broker.web.simulation;
 
+import static io.reprise.broker.model.documentation.CampaignPage.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.documentation.CampaignPage;
 import io.reprise.broker.model.testing.Seeds;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs rounds on a single server and on a cluster of two at the same time, because each spends much of its time waiting. */
 @Tag("system")
+@Tag(CampaignPage.LONG_FORM)
 class AdapterSimulationTest {
     private static final Duration LENGTH = Duration.ofSeconds(Long.getLong("campaign.adapters", 10));
     private static final List<Integer> NODE_COUNTS = Optional.ofNullable(Integer.getInteger("campaign.adapters.nodes"))
@@ -73,6 +76,10 @@ class AdapterSimulationTest {
 
         System.out.println("Simulation through the adapters: " + new TreeMap<>(totals));
         assertThat(failures).isEmpty();
+        CampaignPage.report(
+                "Simulation through the adapters",
+                format("%,d rounds in %,d s", totals.getOrDefault("rounds", 0L), LENGTH.toSeconds()),
+                "No rule was broken.");
     }
 
     private Void run(int nodeCount, long firstSeed) {
