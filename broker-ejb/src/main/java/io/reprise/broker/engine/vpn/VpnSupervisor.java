@@ -350,7 +350,14 @@ final class VpnSupervisor implements LocalVpn {
 
     /** Brings forward the next attempt of a VPN that stands by. */
     void onOwnerGone() {
-        if (standby && nextAttempt.getAndSet(null) != null) {
+        if (standby) {
+            skipRetryDelay();
+        }
+    }
+
+    /** Starts the scheduled attempt to open the VPN now, if there is one. */
+    void skipRetryDelay() {
+        if (nextAttempt.getAndSet(null) != null) {
             schedule(0, () -> tryOpen(false));
         }
     }

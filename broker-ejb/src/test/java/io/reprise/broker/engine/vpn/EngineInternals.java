@@ -19,6 +19,10 @@ public final class EngineInternals {
         return engine.vpnNames().contains(vpn) && engine.supervisor(vpn).isReady();
     }
 
+    public static void skipRetryDelay(EngineBroker engine, String vpn) {
+        engine.supervisor(vpn).skipRetryDelay();
+    }
+
     /** Makes one attempt to open the VPN. */
     public static void tryOpen(EngineBroker engine, String vpn) {
         engine.supervisor(vpn).tryOpen();
