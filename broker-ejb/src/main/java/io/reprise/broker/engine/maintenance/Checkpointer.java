@@ -9,7 +9,7 @@ import io.reprise.broker.engine.store.CheckpointBatch;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Writes the state that has changed since the last checkpoint, in batches and oldest first [LOG.md L15]. */
+/** Writes the state that has changed since the last checkpoint, in batches and oldest first [LOG.md L15]. Thread-safe. */
 public final class Checkpointer implements BackgroundTask {
     private static final int MAX_BATCHES_PER_RUN = 64;
 
@@ -37,7 +37,7 @@ public final class Checkpointer implements BackgroundTask {
     }
 
     @Override
-    public void runOnce() {
+    public synchronized void runOnce() {
         HistoryChanges pending = unapplied;
         if (!pending.isEmpty()) {
             core.callOnCommitter(state -> {

@@ -9,13 +9,15 @@ import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.UploadRef;
 import io.reprise.broker.engine.state.CheckpointCopier;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.store.LogEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Deletes log entries (one row per commit) and their large bodies (uploads) once nothing needs them any more [LOG.md L15]. */
-public record Reclaimer(VpnCore core, AtomicLong durableTailFrom) implements BackgroundTask {
+public record Reclaimer(VpnCore core, AtomicLong durableTailFrom, Checkpointer checkpointer) implements BackgroundTask {
+    private static final System.Logger LOG = SafeLogger.of(Reclaimer.class);
     private static final int BATCH = 1_000;
     private static final int MAX_BATCHES_PER_RUN = 100;
 
@@ -41,14 +43,31 @@ public record Reclaimer(VpnCore core, AtomicLong durableTailFrom) implements Bac
     }
 
     private boolean releaseMore() {
-        return core.paging().prepareRelease()
-                && core.callOnCommitter(state -> {
-                    state.paging().release();
-                    return true;
-                });
+        if (!core.paging().prepareRelease()) {
+            return false;
+        }
+        if (core.callOnCommitter(state -> state.paging().release())) {
+            deleteStoredSummaries();
+        }
+        return true;
+    }
+
+    /** A summary that counts deleted entries would keep a damaged row from being rebuilt after a crash [LOG.md L57]. */
+    private void deleteStoredSummaries() {
+        try {
+            checkpointer.runOnce();
+        } catch (RuntimeException e) {
+            // Intact rows need no rebuilding, so the log can still shrink. The checkpoint's own task reports a lasting
+            // failure.
+            LOG.log(System.Logger.Level.DEBUG, "Cannot store a checkpoint before reclaiming", e);
+        }
     }
 
     private void delete(List<Long> unreferenced) {
+        if (core.entries().damage().unwrittenRows() > 0) {
+            // Until a rebuilt row is stored, a recovery needs all of its entries to rebuild it again.
+            checkpointer.runOnce();
+        }
         core.reader().forget(unreferenced);
         deleteUploads(unreferenced);
         core.store().deleteEntries(unreferenced);

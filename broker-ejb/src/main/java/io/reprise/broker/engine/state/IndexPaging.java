@@ -175,12 +175,14 @@ public final class IndexPaging {
         return index.segments.firstOutdatedAfter(index.logged().trimmedThroughMsgId());
     }
 
-    /** Hands some more entries that may be unneeded to the reclaimer and the compactor. Commit thread only. */
-    public void release() {
+    /** Hands some more entries that may be unneeded to the reclaimer and the compactor, and returns whether it has paged a segment in. Commit thread only. */
+    public boolean release() {
         synchronized (index) {
+            int before = segments();
             pageIn(firstOutdated());
             pageIn(index.logged().trimmedSegment());
             index.releaseTrimmed();
+            return segments() < before;
         }
     }
 

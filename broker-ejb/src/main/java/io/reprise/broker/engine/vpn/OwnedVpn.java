@@ -236,10 +236,11 @@ final class OwnedVpn implements VpnEpoch {
         Thread committer = threads.committers().newThread(() -> commitUntilEnd(onEnd));
         committer.setName("reprise-committer-" + store.vpn());
 
-        scheduleEvery(
-                settings.checkpointInterval(), CHECKPOINT, new Checkpointer(core, durableTailFrom, messageHistory));
+        Checkpointer checkpointer = new Checkpointer(core, durableTailFrom, messageHistory);
+        scheduleEvery(settings.checkpointInterval(), CHECKPOINT, checkpointer);
         scheduleEvery(settings.backgroundTaskInterval(), "message history", messageHistory::trim);
-        scheduleEvery(settings.backgroundTaskInterval(), "reclaiming", new Reclaimer(core, durableTailFrom));
+        scheduleEvery(
+                settings.backgroundTaskInterval(), "reclaiming", new Reclaimer(core, durableTailFrom, checkpointer));
         scheduleEvery(settings.backgroundTaskInterval(), "compaction", scrubber.compactor());
         scheduleEvery(
                 settings.backgroundTaskInterval(),

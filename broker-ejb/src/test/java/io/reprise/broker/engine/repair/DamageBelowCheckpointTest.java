@@ -79,8 +79,9 @@ class DamageBelowCheckpointTest {
         AtomicLong tailFrom = new AtomicLong();
 
         new UploadSweeper(broker.core(), broker.core().clock()).runOnce();
-        new Checkpointer(broker.core(), tailFrom, new HistoryWriter(broker.core(), 1)).runOnce();
-        new Reclaimer(broker.core(), tailFrom).runOnce();
+        Checkpointer checkpointer = new Checkpointer(broker.core(), tailFrom, new HistoryWriter(broker.core(), 1));
+        checkpointer.runOnce();
+        new Reclaimer(broker.core(), tailFrom, checkpointer).runOnce();
 
         assertThat(broker.core().callOnCommitter(VpnState::spooledBytes)).isZero();
         assertThat(broker.rows().log()).noneMatch(entry -> entry.commitNo() == damagedCommitNo);

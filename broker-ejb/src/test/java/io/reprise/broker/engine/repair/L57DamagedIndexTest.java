@@ -98,6 +98,48 @@ class L57DamagedIndexTest {
     }
 
     @Test
+    void damageRightAfterTheReclaimingOfAPartlyTrimmedSegmentIsRebuilt() {
+        List<Long> logged = trimIntoThePagedBlockAndReclaim();
+        assertThat(broker.rows().readEntry(PAGED_BLOCK)).isEmpty();
+
+        damageAndRestart(PAGED_BLOCK, Damage.CUT);
+
+        assertThat(new ReplayLogFixture(broker).ids()).isEqualTo(logged);
+    }
+
+    @Test
+    void reclaimingWaitsForARebuiltRowThatCannotBeStored() {
+        damageAndRestart(PAGED_BLOCK, Damage.CUT);
+        broker.backgroundTasks.runCheckpoint();
+        broker.rows().failAlways(InMemoryVpnStore.Call.WRITE_CHECKPOINT, true);
+        List<Long> logged = trimIntoThePagedBlockAndReclaim();
+
+        broker = broker.restarted();
+
+        assertThat(new ReplayLogFixture(broker).ids()).isEqualTo(logged);
+    }
+
+    @Test
+    void anIntactIndexIsReclaimedWhileCheckpointsFail() {
+        broker.rows().failAlways(InMemoryVpnStore.Call.WRITE_CHECKPOINT, true);
+
+        trimIntoThePagedBlockAndReclaim();
+
+        assertThat(broker.rows().readEntry(PAGED_BLOCK)).isEmpty();
+    }
+
+    /** Returns the ids that remain in the log. The scheduled checkpoint runs only before the reclaimer. */
+    private List<Long> trimIntoThePagedBlockAndReclaim() {
+        long msgId = broker.rows().readEntry(PAGED_BLOCK + 100).orElseThrow().lastMsgId();
+        broker.administration
+                .replayLog()
+                .trimBefore(
+                        broker.administration.replayLog().after(msgId, 1).get(0).id());
+        broker.backgroundTasks.runAll();
+        return new ReplayLogFixture(broker).ids();
+    }
+
+    @Test
     void vpnOpensWithEveryRowCutAndKeepsItsLogAndBacklog() {
         List<Long> logged = new ReplayLogFixture(broker).ids();
         broker.rows().checkpointRows(EntryBlock.class).forEach(row -> damage(row.firstCommitNo(), Damage.CUT));
