@@ -48,7 +48,7 @@ public enum ServerHook {
             "shared transactions and outages on a datasource of the datasources-agroal subsystem"),
     ADAPTER_REGISTRY(
             "Gives the name of Artemis's resource adapter to Reprise, in replace mode",
-            "the deployment of beans that name Artemis's adapter or consume from a remote Artemis, and a redeployment of the broker"),
+            "the deployment of beans that name Artemis's adapter or consume from a remote Artemis, and any deployment of the broker to a running server"),
     ARTEMIS(
             "Reads the configuration and the messages of the server's Artemis",
             "the queues, settings and pauses that the messaging subsystem declares, and moving messages from and to Artemis"),
@@ -65,10 +65,10 @@ public enum ServerHook {
             "logins and aliases in an LDAP realm that does not supply reprise-username"),
     REALM_IDENTITY(
             "Finds out which kind of realm holds a user, and whether the user is locked out",
-            "the aliases of a locked-out user, and the accuracy of the advice realm-without-username"),
+            "the aliases of a locked-out user that are no longer cached, and the accuracy of the advice realm-without-username"),
     HTTP_HOST(
             "Adds a handler and a filter to Undertow's default host",
-            "/SEMP/v2 at the server's root, and the status 503 while the broker stops"),
+            "/SEMP/v2 at the server's root, and the API's 503 response with Retry-After while the broker stops or the server is suspended"),
     HTTP_UPGRADE(
             "Takes over the sockets of Artemis's clients from Undertow's listeners", "core clients on the HTTP ports"),
     HTTP2_CONNECTION(
