@@ -22,7 +22,10 @@ suites=(
 internal=()
 
 # Tests that expect a wrong result, as 'package/Class#method', each with the words of the changelog's entry that corrects the result
-corrected=()
+corrected=(
+  # "1.4.0 sent a missed direct snapshot as SNAPSHOT before DATA_SYNC. That value now comes as RECOVERED"
+  'continuity/LiveSubscribersUnderLoadIT#everyStreamGetsSnapshotOrMissedMessagesThenEachLaterMessageOnce'
+)
 
 selection=() options=()
 for argument; do
