@@ -160,7 +160,10 @@ final class ReplayModelRun extends ReplayModelFixture {
         }
         Item item = endpoint.live.get(delivery.msgId());
         trace("presented " + delivery + ": " + item + " on " + endpoint.name);
-        assertThat(mayReceive).as("%s came to one who may not take any", item).isTrue();
+        // The request itself can make a trimmed replay fail, which voids the deliveries that filled the flow.
+        assertThat(mayReceive || consumer.mayReceive())
+                .as("%s came to one who may not take any", item)
+                .isTrue();
         assertThat(item).as("%s came from %s", delivery, endpoint).isNotNull();
         Objects.requireNonNull(item);
         assertThat(item.isFree(now())).as("%s was free on %s", item, endpoint).isTrue();
