@@ -55,7 +55,7 @@ class RecoveryCampaignIT {
         CampaignPage.report(
                 "Recovery",
                 ROUNDS + " backups each of a shared and an XA bean",
-                format("%,d messages were redone: 0 rows missing, 0 twice.", rounds.redone));
+                format("%,d messages were redone: 0 rows missing, 0 twice.", rounds.redone.sum()));
     }
 
     private void killAndRestart(List<ClusterNode> victims, Bookings bookings) {
