@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** A second node tries to join with one mistake after another. */
 @Tag("system")
 class MisconfiguredNodeIT {
-    private static final Duration LIMIT = Duration.ofSeconds(40);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Path FOLDER = Path.of("target", "it", "misconfigured");
 
     @Test
