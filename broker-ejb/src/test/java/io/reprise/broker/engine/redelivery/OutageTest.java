@@ -135,7 +135,7 @@ class OutageTest {
     void replayDuringAProbeKeepsThePause() {
         createReplayLog();
         ScriptedBean bean = pausedBean("plain");
-        clock.advance(ScriptedBean.INTERVAL);
+        broker.advance(ScriptedBean.INTERVAL);
         Delivery voided = bean.start().get(0);
 
         broker.administration()
@@ -199,14 +199,14 @@ class OutageTest {
     @Test
     void stalledProbeHoldsUpTheNextForOneIntervalAndItsLateFailureIsIgnored() {
         ScriptedBean bean = pausedBean("plain");
-        clock.advance(ScriptedBean.INTERVAL);
+        broker.advance(ScriptedBean.INTERVAL);
         Delivery stalled = bean.start().get(0);
         assertThat(bean.start()).isEmpty();
 
-        clock.advance(ScriptedBean.INTERVAL);
+        broker.advance(ScriptedBean.INTERVAL);
         bean.finish(bean.start().get(0), Result.SUCCESS, false);
         bean.finish(stalled, Result.OUTAGE, false);
-        clock.advance(Duration.ofSeconds(1));
+        broker.advance(Duration.ofSeconds(1));
 
         assertThat(bean.start()).hasSize(2);
         assertThat(health().pause()).isEmpty();
@@ -226,7 +226,7 @@ class OutageTest {
             if (work(bean).contains("x?")) {
                 retries.add(second);
             }
-            clock.advance(Duration.ofSeconds(1));
+            broker.advance(Duration.ofSeconds(1));
         }
 
         assertThat(retries).containsExactly(0, 1, 3, 7, 15, 31, 63);
@@ -307,7 +307,7 @@ class OutageTest {
             await().until(() -> health().pause().isEmpty());
         } else {
             send("z");
-            clock.advance(ScriptedBean.INTERVAL);
+            broker.advance(ScriptedBean.INTERVAL);
             bean.finish(bean.start().get(0), Result.SUCCESS, false);
         }
         workFor(bean, 100);
@@ -346,7 +346,7 @@ class OutageTest {
     @Test
     void redoProbesAtOnceEvenIfThePauseHasNoInterval() {
         createReplayLog();
-        clock.advance(ScriptedBean.INTERVAL);
+        broker.advance(ScriptedBean.INTERVAL);
         ConsumedPeriod period = new ConsumedPeriod(Optional.of(clock.instant()), Optional.empty(), true);
         service = Result.SUCCESS;
         fill("plain", "a b");
@@ -371,7 +371,7 @@ class OutageTest {
     @ValueSource(strings = {"plain", "exclusive", "partitioned", "grouped"})
     void anotherConsumerGetsAllMessagesOfAPausedBean(String type) {
         pausedBean(type);
-        clock.advance(Duration.ofSeconds(1));
+        broker.advance(Duration.ofSeconds(1));
 
         DeliverySession other = broker.vpn()
                 .bind(new BindRequest(EndpointKind.QUEUE, "q", "other"))
@@ -392,7 +392,7 @@ class OutageTest {
                 .sessionRecords()
                 .of(SessionTable.BEAN_PAUSES)
                 .isEmpty());
-        clock.advance(ScriptedBean.INTERVAL);
+        broker.advance(ScriptedBean.INTERVAL);
         assertThat(bean.start()).hasSize(1);
 
         broker = broker.restarted();
@@ -454,7 +454,7 @@ class OutageTest {
     private List<String> workFor(ScriptedBean bean, int intervals) {
         List<String> received = new ArrayList<>();
         for (int i = 0; i < intervals; i++) {
-            clock.advance(ScriptedBean.INTERVAL);
+            broker.advance(ScriptedBean.INTERVAL);
             received.addAll(work(bean));
         }
         return received;

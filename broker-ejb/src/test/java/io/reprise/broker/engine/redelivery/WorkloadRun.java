@@ -66,7 +66,7 @@ final class WorkloadRun {
             for (; elapsedMillis < length.toMillis() && done < calls.length; elapsedMillis += TICK.toMillis()) {
                 sendDue();
                 sessions.forEach(Session::work);
-                clock.advance(TICK);
+                broker.advance(TICK);
             }
             return new Totals(
                     done,

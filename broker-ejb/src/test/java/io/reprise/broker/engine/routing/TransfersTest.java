@@ -226,7 +226,7 @@ class TransfersTest {
         transfers.hold(ORDERS);
         publish(order("older").property("key", "a"));
         publish(order("newer").property("key", "a").deliveryTimeMillis(clock.millis() + 500));
-        clock.advance(Duration.ofSeconds(1));
+        broker.advance(Duration.ofSeconds(1));
         messages(ORDERS).deadLetter("");
         EndpointMessages dead = messages(DEAD);
         long msgId = dead.after(0, 1).get(0).msgId();
@@ -336,7 +336,7 @@ class TransfersTest {
                 .deliveryTimeMillis(clock.millis() + 60_000)
                 .build());
         broker.vpn().prepare(branch, unit).orThrow();
-        clock.advance(Duration.ofMinutes(1));
+        broker.advance(Duration.ofMinutes(1));
         transfers.release(ORDERS);
 
         broker.vpn().commitPrepared(branch).orThrow();

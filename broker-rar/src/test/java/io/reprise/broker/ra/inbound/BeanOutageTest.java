@@ -295,7 +295,7 @@ class BeanOutageTest {
     }
 
     private void passMinute() {
-        clock.advance(Duration.ofMinutes(1));
+        engine.advance(Duration.ofMinutes(1));
         executor.elapseDelays();
         executor.runAll();
     }

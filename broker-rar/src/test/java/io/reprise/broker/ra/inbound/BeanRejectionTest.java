@@ -279,7 +279,7 @@ class BeanRejectionTest {
     }
 
     private void passDelay() {
-        clock.advance(Duration.ofMinutes(4));
+        engine.advance(Duration.ofMinutes(4));
         executor.elapseDelays();
         executor.runAll();
     }
