@@ -34,6 +34,10 @@ import org.wildfly.plugin.tools.server.ServerManager;
  */
 public final class ShippedServer implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    /** For a program such as {@code reprise install}, which starts the server twice. */
+    private static final Duration PROGRAM_TIMEOUT = TIMEOUT.multipliedBy(2);
+
     private static final List<Integer> PORTS = List.of(8080, 8443, 9990, 3528, 3529);
 
     public static final Path HOME =
@@ -208,8 +212,12 @@ public final class ShippedServer implements AutoCloseable {
                 environment,
                 home.resolve(Path.of(program).getFileName() + ".log"),
                 line -> false));
-        if (!process.awaitExit(TIMEOUT)) {
+        if (!process.awaitExit(PROGRAM_TIMEOUT)) {
+            List<ProcessHandle> children = ProcessHandle.of(process.pid()).stream()
+                    .flatMap(ProcessHandle::descendants)
+                    .toList();
             process.kill();
+            children.forEach(ProcessHandle::destroyForcibly);
             throw new AssertionError(program + " did not end: " + process.lastLines());
         }
         return new ProgramResult(process.exitStatus(), String.join("\n", process.lastLines()));
