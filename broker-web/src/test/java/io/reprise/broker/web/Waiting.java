@@ -1,5 +1,6 @@
 package io.reprise.broker.web;
 
+import static io.reprise.broker.model.testing.Waits.SOON;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -13,6 +14,6 @@ public final class Waiting {
                 .dontCatchUncaughtExceptions()
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(5))
-                .atMost(Duration.ofSeconds(45));
+                .atMost(SOON);
     }
 }

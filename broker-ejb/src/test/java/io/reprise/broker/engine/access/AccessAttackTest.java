@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.access;
 
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.fixture.Acl.assertDenied;
 import static io.reprise.broker.engine.fixture.Acl.bind;
 import static io.reprise.broker.engine.fixture.Acl.publish;
@@ -362,7 +363,7 @@ class AccessAttackTest {
 
         gate.open();
 
-        change.get(10, TimeUnit.SECONDS);
+        change.get(SOON_SECONDS, TimeUnit.SECONDS);
         assertRejected(deniedPublish.await(), ErrorCode.ACCESS_DENIED);
         assertThat(allowedPublish.await()).isInstanceOf(CommitOutcome.Stored.class);
         assertThat(broker.spooled("q")).isEqualTo(1);
@@ -380,7 +381,7 @@ class AccessAttackTest {
 
         gate.open();
 
-        change.get(10, TimeUnit.SECONDS);
+        change.get(SOON_SECONDS, TimeUnit.SECONDS);
         assertRejected(deniedPublish.await(), ErrorCode.VPN_DOWN);
         assertThat(broker.spooled("q")).isZero();
     }
@@ -456,12 +457,12 @@ class AccessAttackTest {
             done.set(true);
         });
 
-        assertThat(Objects.requireNonNull(seen.get()).get(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(Objects.requireNonNull(seen.get()).get(SOON_SECONDS, TimeUnit.SECONDS)).isTrue();
     }
 
     private static void awaitBlocked(CountDownLatch begun) {
         try {
-            assertThat(begun.await(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(begun.await(SOON_SECONDS, TimeUnit.SECONDS)).isTrue();
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }
@@ -501,7 +502,7 @@ class AccessAttackTest {
         }
         done.set(true);
 
-        assertThat(refusedAlways.get(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(refusedAlways.get(SOON_SECONDS, TimeUnit.SECONDS)).isTrue();
     }
 
     private static boolean isRefused(MessageVpn vpn) {

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.access;
 
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.Acl;
@@ -72,7 +73,7 @@ class AccessRaceTest {
         }
         done.set(true);
         for (Future<?> user : users) {
-            user.get(30, TimeUnit.SECONDS);
+            user.get(SOON_SECONDS, TimeUnit.SECONDS);
         }
 
         broker.backgroundTasks.runAll();

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.change;
 
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -72,9 +73,9 @@ class LostUpdateTest {
             Random random = new Random(seed + thread);
             administrators.add(broker.inBackground(() -> {
                 for (int step = 0; step < STEPS; step++) {
-                    barrier.await(10, TimeUnit.SECONDS);
+                    barrier.await(SOON_SECONDS, TimeUnit.SECONDS);
                     Optional<Long> readVersion = kind.version(broker.administration);
-                    barrier.await(10, TimeUnit.SECONDS);
+                    barrier.await(SOON_SECONDS, TimeUnit.SECONDS);
                     if (!tryUpdate(kind, readVersion, random)) {
                         refused.incrementAndGet();
                     } else if (readVersion.isPresent() && !updatedVersions.add(readVersion.get())) {
@@ -120,7 +121,7 @@ class LostUpdateTest {
             long baseValue = 1_000L * (thread + 1);
             administrators.add(broker.inBackground(() -> {
                 for (int step = 0; step < STEPS; step++) {
-                    barrier.await(10, TimeUnit.SECONDS);
+                    barrier.await(SOON_SECONDS, TimeUnit.SECONDS);
                     long value = baseValue + step;
                     EndpointView answer = broker.administration.changeEndpoint(
                             EndpointKind.QUEUE,

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.client;
 
+import static io.reprise.broker.model.testing.Waits.TOO_LATE;
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.vpn.TestVpn.SOON;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
@@ -41,7 +43,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the per-client statistics and the flow listings that administrators see. */
 class ClientsTest {
-    private final TestVpn broker = TestVpn.start(settings -> settings.withPublishTimeout(SOON.multipliedBy(60)));
+    private final TestVpn broker = TestVpn.start(settings -> settings.withPublishTimeout(TOO_LATE));
     private final MessageVpn shop = broker.connect(new ClientIdentity("alice", ClientIdentity.IN_SERVER, true))
             .named("shop");
 
@@ -183,7 +185,7 @@ class ClientsTest {
         Future<Integer> listed = broker.inBackground(
                 () -> flows("q").size() + broker.administration.clients().size());
 
-        assertThat(listed.get(10, TimeUnit.SECONDS))
+        assertThat(listed.get(SOON_SECONDS, TimeUnit.SECONDS))
                 .as("a flow, its client and the shop")
                 .isEqualTo(3);
         broker.rows().endOutage();

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.cluster;
 
+import static io.reprise.broker.model.testing.Waits.SOON;
 import static io.reprise.broker.engine.cluster.ClusterSteps.alarms;
 import static io.reprise.broker.engine.cluster.ClusterSteps.createQueue;
 import static io.reprise.broker.engine.cluster.ClusterSteps.inBackground;
@@ -116,7 +117,7 @@ class HandoverTest {
         BindRequest request = new BindRequest(EndpointKind.QUEUE, "q", "test");
         Flow flow = vpn.bind(request);
         DeliverySession session = flow.openSession();
-        Delivery first = Objects.requireNonNull(session.receive(Duration.ofSeconds(30)));
+        Delivery first = Objects.requireNonNull(session.receive(SOON));
 
         CompletableFuture<ClusterSpi.Move> move =
                 inBackground(() -> handoversAt(1).handOver(VPN, "node1"));
@@ -127,7 +128,7 @@ class HandoverTest {
         vpn.commit(WorkUnit.acknowledging(first)).orThrow();
         move.join();
 
-        Delivery second = Objects.requireNonNull(next.join().openSession().receive(Duration.ofSeconds(30)));
+        Delivery second = Objects.requireNonNull(next.join().openSession().receive(SOON));
         assertThat(text(second)).isEqualTo("second");
         assertThat(second.deliveryCount()).isEqualTo(first.deliveryCount());
     }

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.commit;
 
+import static io.reprise.broker.model.testing.Waits.TOO_LATE;
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -60,7 +62,7 @@ class L5IntakeTest {
 
     @Test
     void fullInputQueueBlocksPublishesButNotAcknowledgements() throws Exception {
-        startWith(Duration.ofSeconds(20), 64);
+        startWith(TOO_LATE, 64);
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         Delivery delivery = next(session);
@@ -79,7 +81,7 @@ class L5IntakeTest {
         gate.open();
         ack.await().orThrow();
         publishes.forEach(publish -> publish.await().orThrow());
-        waiting.get(10, TimeUnit.SECONDS).await().orThrow();
+        waiting.get(SOON_SECONDS, TimeUnit.SECONDS).await().orThrow();
         EntryHead first = broker.entriesFrom(from).get(0);
         assertThat(first.effects()).hasAtLeastOneElementOfType(Removed.class);
         assertThat(broker.spooled("q")).isEqualTo(65);
@@ -128,7 +130,7 @@ class L5IntakeTest {
 
     @Test
     void submittingWithoutBlockingLeavesHalfOfTheInputQueueFree() {
-        startWith(Duration.ofSeconds(20), 64);
+        startWith(TOO_LATE, 64);
         ScriptedStore.Gate gate = broker.holdCommitter();
 
         long submitted = Stream.generate(() -> broker.spi().trySubmit(WorkUnit.publishing(message("q", "m"))))
@@ -226,14 +228,14 @@ class L5IntakeTest {
                 outcome -> settledBy.complete(Thread.currentThread().getName()));
         gate.open();
 
-        assertThat(wokenBy.get(10, TimeUnit.SECONDS)).isEqualTo("background");
-        assertThat(settledBy.get(10, TimeUnit.SECONDS)).isEqualTo("background");
+        assertThat(wokenBy.get(SOON_SECONDS, TimeUnit.SECONDS)).isEqualTo("background");
+        assertThat(settledBy.get(SOON_SECONDS, TimeUnit.SECONDS)).isEqualTo("background");
     }
 
     /** Blocked publishers must wake immediately, not at the end of their publish timeout. */
     @Test
     void blockedPublisherIsRejectedWhenTheVpnStops() throws Exception {
-        startWith(Duration.ofSeconds(60), 4);
+        startWith(TOO_LATE, 4);
         ScriptedStore.Gate gate = broker.holdCommitter();
         for (int i = 0; i < 4; i++) {
             assertThat(broker.vpn.submit(WorkUnit.publishing(message("elsewhere", "x"))))
@@ -243,7 +245,7 @@ class L5IntakeTest {
 
         broker.core().close(new Rejected(ErrorCode.VPN_DOWN, "stopping"));
 
-        assertThat(waiting.get(10, TimeUnit.SECONDS))
+        assertThat(waiting.get(SOON_SECONDS, TimeUnit.SECONDS))
                 .isInstanceOfSatisfying(
                         Rejected.class, rejected -> assertThat(rejected.code()).isEqualTo(ErrorCode.VPN_DOWN));
         gate.open();
@@ -279,7 +281,7 @@ class L5IntakeTest {
 
     @Test
     void failedDeliveryIsRecordedEvenIfTheInputQueueIsFull() {
-        startWith(Duration.ofSeconds(20), 4);
+        startWith(TOO_LATE, 4);
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         Delivery delivery = next(session);

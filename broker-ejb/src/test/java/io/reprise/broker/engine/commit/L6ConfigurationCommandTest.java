@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.commit;
 
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.vpn.TestVpn.filters;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
@@ -95,7 +96,7 @@ class L6ConfigurationCommandTest {
         broker.awaitQueuedOperations(1);
         PendingOutcome after = broker.vpn.submit(WorkUnit.publishing(message("q", "after")));
         gate.open();
-        creating.get(10, TimeUnit.SECONDS);
+        creating.get(SOON_SECONDS, TimeUnit.SECONDS);
         after.await().orThrow();
 
         List<EntryHead> entries = broker.entriesFrom(from);
@@ -113,7 +114,7 @@ class L6ConfigurationCommandTest {
         gate.open();
 
         List<String> results =
-                List.of(both.get(0).get(10, TimeUnit.SECONDS), both.get(1).get(10, TimeUnit.SECONDS));
+                List.of(both.get(0).get(SOON_SECONDS, TimeUnit.SECONDS), both.get(1).get(SOON_SECONDS, TimeUnit.SECONDS));
         assertThat(results).containsExactlyInAnyOrder("created", "ALREADY_EXISTS");
     }
 
@@ -176,8 +177,8 @@ class L6ConfigurationCommandTest {
         broker.awaitQueuedOperations(2);
         gate.open();
 
-        assertThat(deleting.get(10, TimeUnit.SECONDS)).isEqualTo(ErrorCode.VERSION_CONFLICT);
-        changing.get(10, TimeUnit.SECONDS);
+        assertThat(deleting.get(SOON_SECONDS, TimeUnit.SECONDS)).isEqualTo(ErrorCode.VERSION_CONFLICT);
+        changing.get(SOON_SECONDS, TimeUnit.SECONDS);
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "q", version + 1);
         assertThat(broker.administration.endpoint(EndpointKind.QUEUE, "q")).isEmpty();
     }

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.compat;
 
+import static io.reprise.broker.model.testing.Waits.SOON;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,7 +44,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SuppressWarnings("deprecation")
 class ReleasedConsumerApiTest {
 
-    private static final Duration WAIT = Duration.ofSeconds(30);
 
     private final InMemoryBroker broker = InMemoryBroker.start();
     private final MessageVpn vpn = broker.vpn();
@@ -68,10 +68,10 @@ class ReleasedConsumerApiTest {
         publish("a");
         DeliverySession session = bind().openSession();
 
-        session.giveBack(requireNonNull(session.receive(WAIT)));
-        Delivery second = requireNonNull(session.receive(WAIT));
+        session.giveBack(requireNonNull(session.receive(SOON)));
+        Delivery second = requireNonNull(session.receive(SOON));
         session.release(second);
-        Delivery third = requireNonNull(session.receive(WAIT));
+        Delivery third = requireNonNull(session.receive(SOON));
 
         assertThat(List.of(describe(second), describe(third))).containsExactly("a:1", "a:2");
     }
@@ -147,7 +147,7 @@ class ReleasedConsumerApiTest {
         connection.lost();
 
         DeliverySession other = bind().openSession();
-        assertThat(Stream.generate(() -> requireNonNull(other.receive(WAIT))).limit(4))
+        assertThat(Stream.generate(() -> requireNonNull(other.receive(SOON))).limit(4))
                 .map(ReleasedConsumerApiTest::describe)
                 .containsExactlyInAnyOrder("withheld:1", "enlisted:2", "exempt:1", "open:1?");
     }
@@ -209,7 +209,7 @@ class ReleasedConsumerApiTest {
 
         /** Waits for the next event, and returns its delivery's token. */
         long expect(String text) throws InterruptedException {
-            Event next = requireNonNull(events.poll(WAIT.toSeconds(), TimeUnit.SECONDS), "no event");
+            Event next = requireNonNull(events.poll(SOON.toSeconds(), TimeUnit.SECONDS), "no event");
             assertThat(next.text()).isEqualTo(text);
             return next.token();
         }

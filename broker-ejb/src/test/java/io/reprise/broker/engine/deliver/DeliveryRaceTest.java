@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.deliver;
 
+import static io.reprise.broker.model.testing.Waits.TOO_LATE;
 import static io.reprise.broker.engine.vpn.TestVpn.SOON;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
@@ -68,7 +69,7 @@ class DeliveryRaceTest {
      * messages.
      */
     private static void awaitAll(List<Future<Boolean>> futures) {
-        Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> {
+        Awaitility.await().atMost(SOON).until(() -> {
             for (Future<Boolean> future : futures) {
                 assertThat(!future.isDone() || future.get()).isTrue();
             }
@@ -382,7 +383,7 @@ class DeliveryRaceTest {
             String name = "q" + i;
             broker.createQueue(name, queue().with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE), name);
             DeliverySession session = broker.consume(name);
-            waiting.add(broker.inBackground(() -> session.receive(SOON.multipliedBy(6)) == null));
+            waiting.add(broker.inBackground(() -> session.receive(TOO_LATE) == null));
             if (round == 1) {
                 broker.administration.deleteEndpoint(io.reprise.broker.model.endpoint.EndpointKind.QUEUE, name);
             }

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.deliver;
 
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.vpn.TestVpn.NOW;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
@@ -328,7 +329,7 @@ class L24PresentedMarkTest {
 
         session.close();
         gate.open();
-        assertThat(receiving.get(10, TimeUnit.SECONDS)).isNull();
+        assertThat(receiving.get(SOON_SECONDS, TimeUnit.SECONDS)).isNull();
         broker.awaitCommitter();
 
         crash();

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.deliver;
 
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.vpn.TestVpn.NOW;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.nextText;
@@ -181,7 +182,7 @@ class PartitionedQueueTest {
 
         broker.acknowledge(first);
 
-        assertThat(text(waiting.get(10, TimeUnit.SECONDS))).isEqualTo("a2");
+        assertThat(text(waiting.get(SOON_SECONDS, TimeUnit.SECONDS))).isEqualTo("a2");
     }
 
     @Test

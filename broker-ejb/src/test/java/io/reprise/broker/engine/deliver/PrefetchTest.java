@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
+import static io.reprise.broker.model.testing.Waits.TOO_LATE;
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.vpn.TestVpn.NOW;
 import static io.reprise.broker.engine.vpn.TestVpn.SOON;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
@@ -294,18 +296,18 @@ class PrefetchTest {
         createQueue(new Prefetch(5));
         DeliverySession idle = broker.consume("q");
         DeliverySession busy = broker.consume("q");
-        Future<Delivery> waiting = broker.inBackground(() -> idle.receive(SOON));
+        Future<Delivery> waiting = broker.inBackground(() -> idle.receive(TOO_LATE));
         publish(1);
-        Delivery first = waiting.get(10, TimeUnit.SECONDS);
+        Delivery first = waiting.get(SOON_SECONDS, TimeUnit.SECONDS);
         assertThat(text(first)).isEqualTo("m1");
         broker.publish("q", "m2");
         broker.publish("q", "m3");
         next(busy);
         assertThat(buffered()).isEqualTo(1);
 
-        Future<Delivery> again = broker.inBackground(() -> idle.receive(SOON));
+        Future<Delivery> again = broker.inBackground(() -> idle.receive(TOO_LATE));
 
-        assertThat(text(again.get(10, TimeUnit.SECONDS))).isEqualTo("m3");
+        assertThat(text(again.get(SOON_SECONDS, TimeUnit.SECONDS))).isEqualTo("m3");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
+import static io.reprise.broker.model.testing.Waits.TOO_LATE;
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.vpn.TestVpn.NOW;
 import static io.reprise.broker.engine.vpn.TestVpn.SOON;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
@@ -77,7 +79,7 @@ class QueueDeliveryTest {
         Flow active = broker.bind("q");
         DeliverySession standby = broker.consume("q");
         broker.publish("q", "m");
-        CompletableFuture<Delivery> received = CompletableFuture.supplyAsync(() -> standby.receive(SOON));
+        CompletableFuture<Delivery> received = CompletableFuture.supplyAsync(() -> standby.receive(TOO_LATE));
 
         active.close();
 
@@ -143,11 +145,11 @@ class QueueDeliveryTest {
         broker.publish("q", "m1");
         broker.publish("q", "m2");
         Delivery first = next(session);
-        CompletableFuture<Delivery> waiting = CompletableFuture.supplyAsync(() -> session.receive(SOON));
+        CompletableFuture<Delivery> waiting = CompletableFuture.supplyAsync(() -> session.receive(TOO_LATE));
 
         broker.acknowledge(first);
 
-        assertThat(text(waiting.get(10, TimeUnit.SECONDS))).isEqualTo("m2");
+        assertThat(text(waiting.get(SOON_SECONDS, TimeUnit.SECONDS))).isEqualTo("m2");
     }
 
     /** The wake-up must go to a waiting session, not to one that polled once and stopped. */
@@ -161,7 +163,7 @@ class QueueDeliveryTest {
 
         broker.publish("q", "m");
 
-        assertThat(woken.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(woken.await(SOON_SECONDS, TimeUnit.SECONDS)).isTrue();
         assertThat(nextText(waitingSession)).isEqualTo("m");
     }
 
@@ -175,7 +177,7 @@ class QueueDeliveryTest {
 
         session.whenAvailable(woken::countDown);
 
-        assertThat(woken.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(woken.await(SOON_SECONDS, TimeUnit.SECONDS)).isTrue();
     }
 
     @Test
@@ -183,12 +185,12 @@ class QueueDeliveryTest {
         broker.createQueue("q", "q");
         DeliverySession session = broker.consume("q");
         CountDownLatch woken = wakeUp(session);
-        CompletableFuture<Delivery> waiting = CompletableFuture.supplyAsync(() -> session.receive(SOON));
+        CompletableFuture<Delivery> waiting = CompletableFuture.supplyAsync(() -> session.receive(TOO_LATE));
 
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "q");
 
-        assertThat(woken.await(10, TimeUnit.SECONDS)).isTrue();
-        assertThat(waiting.get(10, TimeUnit.SECONDS)).isNull();
+        assertThat(woken.await(SOON_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(waiting.get(SOON_SECONDS, TimeUnit.SECONDS)).isNull();
     }
 
     @Test
@@ -342,9 +344,9 @@ class QueueDeliveryTest {
         assertThatThrownBy(() -> broker.bind("q"))
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.EGRESS_DISABLED));
-        CompletableFuture<Delivery> paused = CompletableFuture.supplyAsync(() -> session.receive(SOON));
+        CompletableFuture<Delivery> paused = CompletableFuture.supplyAsync(() -> session.receive(TOO_LATE));
         broker.change("q", EndpointAttributes.EGRESS_ENABLED, true);
-        assertThat(text(paused.get(10, TimeUnit.SECONDS))).isEqualTo("m2");
+        assertThat(text(paused.get(SOON_SECONDS, TimeUnit.SECONDS))).isEqualTo("m2");
     }
 
     @Test

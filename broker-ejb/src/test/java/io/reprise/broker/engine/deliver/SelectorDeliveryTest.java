@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
+import static io.reprise.broker.model.testing.Waits.TOO_LATE;
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.vpn.TestVpn.SOON;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.nextText;
@@ -120,12 +122,12 @@ class SelectorDeliveryTest {
     void evaluatingASelectorDoesNotClaimTheMessage() throws Exception {
         publish("blue", "b1");
         DeliverySession red = consume("colour = 'red'");
-        Future<Delivery> waiting = broker.inBackground(() -> red.receive(SOON));
+        Future<Delivery> waiting = broker.inBackground(() -> red.receive(TOO_LATE));
 
         assertThat(broker.drain(consume(""))).containsExactly("b1");
         publish("red", "r1");
 
-        assertThat(text(waiting.get(10, TimeUnit.SECONDS))).isEqualTo("r1");
+        assertThat(text(waiting.get(SOON_SECONDS, TimeUnit.SECONDS))).isEqualTo("r1");
     }
 
     @Test
@@ -145,7 +147,7 @@ class SelectorDeliveryTest {
 
         publish("blue", "b1");
 
-        assertThat(taken.await(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(taken.await(SOON_SECONDS, TimeUnit.SECONDS)).isTrue();
     }
 
     private static void receiveWhenSignalled(DeliverySession session) {

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.live;
 
+import static io.reprise.broker.model.testing.Waits.TOO_LATE;
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.ReplayLogFixture;
@@ -97,7 +99,7 @@ class DirectBehindGuaranteedTest {
     @Test
     void directMessageWaitsBehindAPublishThatWaitsForReplayLogSpace() {
         vpn.close();
-        vpn = TestVpn.start(settings -> settings.withReplayLogWait(Duration.ofSeconds(30)));
+        vpn = TestVpn.start(settings -> settings.withReplayLogWait(TOO_LATE));
         LiveSubscription live = subscribe();
         PendingOutcome waiting = submitToFullReplayLog();
 
@@ -153,7 +155,7 @@ class DirectBehindGuaranteedTest {
 
         vpn.core().close(new Rejected(ErrorCode.VPN_DOWN, "the end"));
 
-        assertThat(blocked.get(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(blocked.get(SOON_SECONDS, TimeUnit.SECONDS)).isTrue();
         gate.open();
     }
 

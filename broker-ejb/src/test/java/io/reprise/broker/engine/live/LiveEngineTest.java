@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.live;
 
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.vpn.TestVpn;
@@ -68,7 +69,7 @@ class LiveEngineTest {
 
         private void await() {
             try {
-                assertThat(ready.tryAcquire(10, TimeUnit.SECONDS))
+                assertThat(ready.tryAcquire(SOON_SECONDS, TimeUnit.SECONDS))
                         .as("an event")
                         .isTrue();
             } catch (InterruptedException e) {

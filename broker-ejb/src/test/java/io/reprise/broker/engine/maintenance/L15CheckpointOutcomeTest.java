@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.maintenance;
 
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -62,7 +63,7 @@ class L15CheckpointOutcomeTest {
         ScriptedStore.Gate copyGate = broker.script.holdAppends();
         first.open();
         copyGate.awaitReached();
-        assertThat(checkpoint.get(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(checkpoint.get(SOON_SECONDS, TimeUnit.SECONDS)).isTrue();
         broker.script.stopIntercepting();
         copyGate.open();
         broker.awaitCommitter();

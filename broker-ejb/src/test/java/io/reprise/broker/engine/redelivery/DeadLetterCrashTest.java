@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.redelivery;
 
+import static io.reprise.broker.model.testing.Waits.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.TestBroker;
@@ -37,7 +38,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(120)
 class DeadLetterCrashTest {
     private static final String DEAD_MESSAGES = "#DEAD_MSG_QUEUE";
-    private static final Duration SOON = Duration.ofSeconds(20);
 
     /**
      * Only the entry of a move contains the name of the source queue, so the proxy uses the name to recognise that

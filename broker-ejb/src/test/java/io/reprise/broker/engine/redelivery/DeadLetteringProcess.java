@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.redelivery;
 
+import static io.reprise.broker.model.testing.Waits.SOON;
 import io.reprise.broker.engine.fixture.ChildJvm;
 import io.reprise.broker.engine.fixture.TestBroker;
 import io.reprise.broker.model.delivery.Delivery;
@@ -46,7 +47,7 @@ final class DeadLetteringProcess implements AutoCloseable {
     public static void main(String[] args) throws IOException {
         TestBroker broker = TestBroker.onDatabase(args[0], args[1], args[2]);
         DeliverySession session = broker.consume(args[3]);
-        Delivery delivery = session.receive(Duration.ofSeconds(20));
+        Delivery delivery = session.receive(SOON);
         if (delivery == null) {
             throw new IllegalStateException("Nothing came from " + args[3]);
         }

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.redelivery;
 
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.vpn.TestVpn.NOW;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.nextText;
@@ -109,7 +110,7 @@ class DeliveryDelayTest {
 
         broker.clock.advance(Duration.ofSeconds(3));
 
-        assertThat(text(waiting.get(10, TimeUnit.SECONDS))).isEqualTo("m0");
+        assertThat(text(waiting.get(SOON_SECONDS, TimeUnit.SECONDS))).isEqualTo("m0");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.redelivery;
 
+import static io.reprise.broker.model.testing.Waits.TOO_LATE;
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.vpn.TestVpn.NOW;
 import static io.reprise.broker.engine.vpn.TestVpn.SOON;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
@@ -361,7 +363,7 @@ class RedeliveryTest {
             }
         });
         gate.awaitReached();
-        assertThat(purge.get(10, TimeUnit.SECONDS)).contains("did not answer");
+        assertThat(purge.get(SOON_SECONDS, TimeUnit.SECONDS)).contains("did not answer");
 
         DeliverySession session = broker.consume("q");
         assertThat(session.receive(NOW)).isNull();
@@ -410,7 +412,7 @@ class RedeliveryTest {
         broker.rows().refuseNextAppend("disk full");
         reading.open();
 
-        assertThat(purge.get(10, TimeUnit.SECONDS)).as("refused").isTrue();
+        assertThat(purge.get(SOON_SECONDS, TimeUnit.SECONDS)).as("refused").isTrue();
         DeliverySession other = broker.consume("q");
         assertThat(nextText(other)).isEqualTo("m1");
         assertThat(nextText(other)).isEqualTo("m2");
@@ -420,11 +422,11 @@ class RedeliveryTest {
     @Test
     void closingASessionDuringReceiveReturnsNullAndLosesNothing() throws Exception {
         DeliverySession session = broker.consume("q");
-        Future<Delivery> receiving = broker.inBackground(() -> session.receive(SOON));
+        Future<Delivery> receiving = broker.inBackground(() -> session.receive(TOO_LATE));
 
         session.close();
 
-        assertThat(receiving.get(10, TimeUnit.SECONDS)).isNull();
+        assertThat(receiving.get(SOON_SECONDS, TimeUnit.SECONDS)).isNull();
         broker.publish("q", "m");
         assertThat(nextText(broker.consume("q"))).isEqualTo("m");
     }
@@ -438,13 +440,13 @@ class RedeliveryTest {
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         ScriptedStore.Gate gate = broker.script.holdReads();
-        Future<Delivery> receiving = broker.inBackground(() -> session.receive(SOON));
+        Future<Delivery> receiving = broker.inBackground(() -> session.receive(TOO_LATE));
         gate.awaitReached();
 
         session.close();
         gate.open();
 
-        assertThat(receiving.get(10, TimeUnit.SECONDS)).isNull();
+        assertThat(receiving.get(SOON_SECONDS, TimeUnit.SECONDS)).isNull();
         assertThat(broker.queueStatistics("q").inFlightMsgCount()).isZero();
         assertThat(next(broker.consume("q")).deliveryCount()).isEqualTo(1);
     }
@@ -457,13 +459,13 @@ class RedeliveryTest {
         broker.publish("q", "m");
         DeliverySession session = broker.consume("q");
         ScriptedStore.Gate gate = broker.script.holdReads();
-        Future<Delivery> receiving = broker.inBackground(() -> session.receive(SOON));
+        Future<Delivery> receiving = broker.inBackground(() -> session.receive(TOO_LATE));
         gate.awaitReached();
 
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "q");
         gate.open();
 
-        assertThat(receiving.get(10, TimeUnit.SECONDS)).isNull();
+        assertThat(receiving.get(SOON_SECONDS, TimeUnit.SECONDS)).isNull();
     }
 
     @Test
@@ -471,9 +473,9 @@ class RedeliveryTest {
         DeliverySession session = broker.consume("q");
         Future<Boolean> receiving = broker.inBackground(() -> {
             Thread.currentThread().interrupt();
-            return session.receive(SOON) == null && Thread.interrupted();
+            return session.receive(TOO_LATE) == null && Thread.interrupted();
         });
 
-        assertThat(receiving.get(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(receiving.get(SOON_SECONDS, TimeUnit.SECONDS)).isTrue();
     }
 }

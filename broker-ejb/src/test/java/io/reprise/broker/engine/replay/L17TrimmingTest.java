@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.replay;
 
+import static io.reprise.broker.model.testing.Waits.TOO_LATE;
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -41,7 +43,7 @@ class L17TrimmingTest {
     private static final BranchId BRANCH = new BranchId(7, new byte[] {1}, new byte[] {2});
     private static final int THRESHOLD_BYTES = 900_000;
 
-    private TestVpn broker = TestVpn.start(settings -> settings.withReplayLogWait(Duration.ofSeconds(30)));
+    private TestVpn broker = TestVpn.start(settings -> settings.withReplayLogWait(TOO_LATE));
 
     @AfterEach
     void close() {
@@ -256,7 +258,7 @@ class L17TrimmingTest {
         assertThat(waiting.isDone()).isFalse();
         broker.vpn.commitPrepared(BRANCH).orThrow();
 
-        assertThat(waiting.get(10, TimeUnit.SECONDS)).isInstanceOf(Stored.class);
+        assertThat(waiting.get(SOON_SECONDS, TimeUnit.SECONDS)).isInstanceOf(Stored.class);
         assertThat(log().slots()).extracting(slot -> slot.sizeBytes()).contains(500_000);
         assertThat(log().usageBytes()).isLessThanOrEqualTo(THRESHOLD_BYTES);
     }
@@ -318,7 +320,7 @@ class L17TrimmingTest {
 
         broker.close();
 
-        assertThat(waiting.get(10, TimeUnit.SECONDS)).isInstanceOf(Rejected.class);
+        assertThat(waiting.get(SOON_SECONDS, TimeUnit.SECONDS)).isInstanceOf(Rejected.class);
     }
 
     private static void assertTooBig(CommitOutcome outcome) {

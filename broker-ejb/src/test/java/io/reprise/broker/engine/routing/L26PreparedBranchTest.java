@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.routing;
 
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
@@ -313,8 +314,8 @@ class L26PreparedBranchTest {
         broker.awaitQueuedOperations(2);
         gate.open();
 
-        prepare.get(10, TimeUnit.SECONDS).orThrow();
-        rollback.get(10, TimeUnit.SECONDS).orThrow();
+        prepare.get(SOON_SECONDS, TimeUnit.SECONDS).orThrow();
+        rollback.get(SOON_SECONDS, TimeUnit.SECONDS).orThrow();
         assertThat(broker.vpn.preparedBranches()).isEmpty();
         assertThat(broker.queueStatistics("out").reservedMsgCount()).isZero();
     }
@@ -329,7 +330,7 @@ class L26PreparedBranchTest {
         broker.awaitQueuedOperations(2);
         gate.open();
 
-        assertThat(List.of(first.get(10, TimeUnit.SECONDS), second.get(10, TimeUnit.SECONDS)))
+        assertThat(List.of(first.get(SOON_SECONDS, TimeUnit.SECONDS), second.get(SOON_SECONDS, TimeUnit.SECONDS)))
                 .hasAtLeastOneElementOfType(Stored.class)
                 .hasAtLeastOneElementOfType(Rejected.class);
         assertThat(next(broker.consume("in")).deliveryCount()).isEqualTo(2);

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.routing;
 
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.vpn.TestVpn.SOON;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -56,7 +57,7 @@ class NonPersistentTest {
 
         Future<CommitOutcome> sent = broker.inBackground(() -> broker.vpn.commit(nonPersistentSend("m")));
 
-        assertThat(sent.get(10, TimeUnit.SECONDS)).isEqualTo(new Admitted(1));
+        assertThat(sent.get(SOON_SECONDS, TimeUnit.SECONDS)).isEqualTo(new Admitted(1));
         gate.awaitReached();
         gate.open();
         broker.awaitCommitter();

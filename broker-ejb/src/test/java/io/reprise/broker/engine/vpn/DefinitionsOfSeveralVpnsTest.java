@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import static io.reprise.broker.model.testing.Waits.SOON;
 import static io.reprise.broker.engine.fixture.DefinitionTexts.FAIL;
 import static io.reprise.broker.engine.fixture.DefinitionTexts.REPLACE;
 import static io.reprise.broker.engine.fixture.DefinitionTexts.document;
@@ -32,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests importing several VPNs, including new ones, into a real database, and applying a definitions file at boot. */
 class DefinitionsOfSeveralVpnsTest {
-    private static final Duration SOON = Duration.ofSeconds(20);
     private static final String TWO_VPNS =
             "{'definitionsVersion':1,'msgVpns':[{'msgVpnName':'orders','maxMsgSpoolUsage':7,'queues':[{'queueName':'#DEAD_MSG_QUEUE',"
                     + "'maxBindCount':3,'deadMsgQueue':''},{'queueName':'o','subscriptions':[{'subscriptionTopic':'o/>'}]}]},"

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.DefinitionTexts;
@@ -96,7 +97,7 @@ class DefinitionsRaceTest {
             assertThat(seen.get(0)).isEqualTo(seen.get(1));
         }
         for (Future<?> importer : importers) {
-            importer.get(30, TimeUnit.SECONDS);
+            importer.get(SOON_SECONDS, TimeUnit.SECONDS);
         }
         assertThat(applied.get() + refused.get()).isEqualTo(3 * ROUNDS + 1);
         assertThat(applied.get()).isGreaterThan(ROUNDS / 2);
@@ -124,7 +125,7 @@ class DefinitionsRaceTest {
                 assertThat(conflict.code()).isEqualTo(ErrorCode.VERSION_CONFLICT);
             }
         }
-        importer.get(30, TimeUnit.SECONDS);
+        importer.get(SOON_SECONDS, TimeUnit.SECONDS);
 
         List<Long> seen = bindCounts();
         assertThat(applied.get()).isPositive();

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import static io.reprise.broker.model.testing.Waits.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -38,7 +39,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the whole engine on a real database, without an application server. */
 class EngineBrokerTest {
-    private static final Duration SOON = Duration.ofSeconds(10);
     private static final Duration NOW = Duration.ZERO;
 
     private TestBroker broker = TestBroker.onNewDatabase();

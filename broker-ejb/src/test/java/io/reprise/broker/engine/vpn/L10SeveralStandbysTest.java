@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import static io.reprise.broker.model.testing.Waits.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.CommitCounters;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.Test;
 
 /** Standing by for many VPNs that other brokers own must leave threads for the VPNs that this broker serves [LOG.md L10]. */
 class L10SeveralStandbysTest {
-    private static final Duration SOON = Duration.ofSeconds(20);
 
     private final ManualScheduler scheduler = new ManualScheduler();
     private final OwnedVpn.EngineContext context = new OwnedVpn.EngineContext(

@@ -113,7 +113,7 @@ class L10StandbyTest {
                 assertThat(publish(other)).isInstanceOf(Stored.class);
             }
 
-            Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> publish(paused) instanceof Stored);
+            Awaitility.await().atMost(SOON).until(() -> publish(paused) instanceof Stored);
 
             assertThat(paused.administration.statistics().spooledMsgCount()).isEqualTo(3);
         }

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.vpn;
 
+import static io.reprise.broker.model.testing.Waits.TOO_LATE;
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.vpn.TestVpn.SOON;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
@@ -48,7 +50,7 @@ class L29StopTest {
         Delivery delivery = next(session);
         broker.publish("q", "not presented any more");
         Future<Boolean> draining = broker.inBackground(() -> {
-            broker.supervisor.drain(SOON);
+            broker.supervisor.drain(TOO_LATE);
             return true;
         });
         Awaitility.await().atMost(SOON).until(() -> !flow.endReason().isEmpty());
@@ -58,7 +60,7 @@ class L29StopTest {
 
         broker.acknowledge(delivery);
 
-        assertThat(draining.get(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(draining.get(SOON_SECONDS, TimeUnit.SECONDS)).isTrue();
         assertThat(broker.spooled("q")).isEqualTo(1);
     }
 
@@ -91,17 +93,17 @@ class L29StopTest {
         PendingOutcome publish = broker.vpn.submit(WorkUnit.publishing(message("q", "too late")));
         PendingOutcome ack = broker.vpn.submit(WorkUnit.acknowledging(delivery));
         Future<Boolean> stopping = broker.inBackground(() -> {
-            broker.supervisor.stop(SOON);
+            broker.supervisor.stop(TOO_LATE);
             return true;
         });
         CompletableFuture<CommitOutcome> rejected = new CompletableFuture<>();
         publish.whenSettled(Runnable::run, rejected::complete);
-        assertThat(rejected.get(10, TimeUnit.SECONDS)).isInstanceOf(Rejected.class);
+        assertThat(rejected.get(SOON_SECONDS, TimeUnit.SECONDS)).isInstanceOf(Rejected.class);
 
         gate.open();
 
         assertThat(ack.await()).isInstanceOf(Stored.class);
-        assertThat(stopping.get(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(stopping.get(SOON_SECONDS, TimeUnit.SECONDS)).isTrue();
         broker = broker.restarted();
         assertThat(broker.spooled("q")).isZero();
     }
@@ -114,7 +116,7 @@ class L29StopTest {
 
         broker.supervisor.stop(Duration.ofMillis(20));
 
-        assertThat(publish.get(10, TimeUnit.SECONDS)).isInstanceOf(CommitOutcome.Unknown.class);
+        assertThat(publish.get(SOON_SECONDS, TimeUnit.SECONDS)).isInstanceOf(CommitOutcome.Unknown.class);
         assertThat(broker.supervisor.status()).isEqualTo(VpnStatus.STOPPED);
         broker.rows().endOutage();
     }
@@ -141,7 +143,7 @@ class L29StopTest {
 
         gate.open();
 
-        assertThat(publishing.get(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(publishing.get(SOON_SECONDS, TimeUnit.SECONDS)).isTrue();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.vpn.TestVpn.filters;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
@@ -146,7 +147,7 @@ class MonitoringCostTest {
             alarmMonitor.runOnce();
             return scrape() + readQueuePage();
         });
-        assertThat(all.get(30, TimeUnit.SECONDS)).isPositive();
+        assertThat(all.get(SOON_SECONDS, TimeUnit.SECONDS)).isPositive();
         broker.rows().endOutage();
         writing.await().orThrow();
     }

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import static io.reprise.broker.model.testing.Waits.SOON;
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.configuration.EngineSettings;
@@ -191,7 +192,7 @@ public final class ReplayingProcess implements AutoCloseable {
                 consume(
                         life.epoch().core(),
                         vpn,
-                        Objects.requireNonNull(session.receive(Duration.ofSeconds(60))),
+                        Objects.requireNonNull(session.receive(SOON)),
                         events);
                 System.out.println(ACKNOWLEDGED);
                 System.out.flush();

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import static io.reprise.broker.model.testing.Waits.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -44,7 +45,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that several VPNs on one database are independent. */
 class SeveralVpnsTest {
-    private static final Duration SOON = Duration.ofSeconds(20);
     private static final String ORDERS = "orders";
 
     private TestBroker broker = TestBroker.onNewDatabase();

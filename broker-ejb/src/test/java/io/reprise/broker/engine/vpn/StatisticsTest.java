@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.vpn;
 
+import static io.reprise.broker.model.testing.Waits.TOO_LATE;
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.vpn.TestVpn.SOON;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that VPN statistics are exact after each commit, and can be read while the commit thread is blocked. */
 class StatisticsTest {
-    private TestVpn broker = TestVpn.start(settings -> settings.withPublishTimeout(SOON.multipliedBy(60)));
+    private TestVpn broker = TestVpn.start(settings -> settings.withPublishTimeout(TOO_LATE));
 
     @AfterEach
     void close() {
@@ -80,7 +82,7 @@ class StatisticsTest {
                 .commit(WorkUnit.acknowledging(delivery).publish(message("out", "reply")))
                 .orThrow();
 
-        EndpointStatistics seen = read.get(10, TimeUnit.SECONDS);
+        EndpointStatistics seen = read.get(SOON_SECONDS, TimeUnit.SECONDS);
         assertThat(seen.spooledMsgCount()).isZero();
         assertThat(seen.acknowledgedMsgs()).isEqualTo(1);
     }
@@ -95,7 +97,7 @@ class StatisticsTest {
 
         Future<VpnStatistics> scrape = broker.inBackground(this::statistics);
 
-        assertThat(scrape.get(10, TimeUnit.SECONDS).spooledMsgCount()).isEqualTo(1);
+        assertThat(scrape.get(SOON_SECONDS, TimeUnit.SECONDS).spooledMsgCount()).isEqualTo(1);
         broker.rows().endOutage();
         writing.await().orThrow();
         assertThat(statistics().spooledMsgCount()).isEqualTo(2);
@@ -114,12 +116,12 @@ class StatisticsTest {
         Future<ReplayStatus> replay =
                 broker.inBackground(() -> broker.administration.replays().status(EndpointKind.QUEUE, "q"));
 
-        assertThat(endpointStatistics.get(10, TimeUnit.SECONDS).spooledMsgCount())
+        assertThat(endpointStatistics.get(SOON_SECONDS, TimeUnit.SECONDS).spooledMsgCount())
                 .isEqualTo(1);
         assertThat(endpointStatistics.get().oldestMsgId())
                 .isEqualTo(endpointStatistics.get().newestMsgId())
                 .isPositive();
-        assertThat(replay.get(10, TimeUnit.SECONDS).state()).isEqualTo(ReplayState.NONE);
+        assertThat(replay.get(SOON_SECONDS, TimeUnit.SECONDS).state()).isEqualTo(ReplayState.NONE);
         broker.rows().endOutage();
         writing.await().orThrow();
         assertThat(broker.queueStatistics("q").spooledMsgCount()).isEqualTo(2);

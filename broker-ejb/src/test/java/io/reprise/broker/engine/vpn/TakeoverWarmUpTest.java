@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import static io.reprise.broker.model.testing.Waits.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.cluster.ClusterMember;
@@ -161,7 +162,7 @@ class TakeoverWarmUpTest {
                     .orThrow();
             try (Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, "q", "test"));
                     DeliverySession session = flow.openSession()) {
-                vpn.commit(WorkUnit.acknowledging(Objects.requireNonNull(session.receive(Duration.ofSeconds(30)))))
+                vpn.commit(WorkUnit.acknowledging(Objects.requireNonNull(session.receive(SOON))))
                         .orThrow();
             }
             long loaded = loading.getTotalLoadedClassCount() - classes;

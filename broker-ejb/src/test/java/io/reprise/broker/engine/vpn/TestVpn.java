@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import io.reprise.broker.model.testing.Waits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.CommitCounters;
@@ -84,7 +85,7 @@ import org.jspecify.annotations.Nullable;
  * package.
  */
 public final class TestVpn implements AutoCloseable {
-    public static final Duration SOON = Duration.ofSeconds(10);
+    public static final Duration SOON = Waits.SOON;
     public static final Duration NOW = Duration.ZERO;
     private static final BranchId RESERVATION = new BranchId(99, new byte[] {9}, new byte[] {9});
     private static final Duration NEVER = Duration.ofDays(1);
@@ -298,7 +299,7 @@ public final class TestVpn implements AutoCloseable {
                 clock,
                 clock == databaseClock ? trusting(clock) : Instrumentation.NONE,
                 new ScriptedStore.Script(),
-                settings.apply(TestSettings.defaults("test").withMarkAges(NEVER, NEVER))
+                settings.apply(TestSettings.defaults("test").withMarkAges(NEVER, NEVER).withPublishTimeout(Waits.TOO_LATE))
                         .build());
     }
 

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.vpn;
 
+import static io.reprise.broker.model.testing.Waits.TOO_LATE;
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.vpn.TestVpn.SOON;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
@@ -40,7 +42,7 @@ class VpnAlarmsTest {
     private static final String VPN = "default";
 
     private TestVpn broker = TestVpn.start(
-            settings -> settings.withCheckpointInterval(Duration.ofHours(1)).withPublishTimeout(SOON.multipliedBy(60)));
+            settings -> settings.withCheckpointInterval(Duration.ofHours(1)).withPublishTimeout(TOO_LATE));
     private final Alarms alarms = new Alarms();
 
     @AfterEach
@@ -159,7 +161,7 @@ class VpnAlarmsTest {
             return isRaised(AlarmCode.COMMITTER_STALLED);
         });
 
-        assertThat(seen.get(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(seen.get(SOON_SECONDS, TimeUnit.SECONDS)).isTrue();
         assertThat(broker.supervisor.health(Duration.ZERO).up()).isFalse();
         assertThat(broker.supervisor.health(Duration.ZERO).detail()).contains("one commit has taken");
         assertThat(broker.supervisor.health(Duration.ofHours(1)).up()).isTrue();

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.amqp;
 
+import static io.reprise.broker.model.testing.Waits.SOON_MILLIS;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
@@ -41,7 +42,7 @@ import org.junit.jupiter.api.AfterEach;
 
 /** An in-memory broker with an AMQP listener and the queue {@code orders}. Every user's password is {@code secret}. */
 abstract class AmqpFixture {
-    static final int WAIT_MILLIS = 60_000;
+    static final int WAIT_MILLIS = SOON_MILLIS;
     static final String DEAD = "#DEAD_MSG_QUEUE";
 
     final InMemoryBroker broker = InMemoryBroker.start();

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.core;
 
+import static io.reprise.broker.model.testing.Waits.SOON_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -141,7 +142,7 @@ final class CoreDeliveryTest extends CoreFixture {
         broker.administration().messages(EndpointKind.QUEUE, "source").deadLetter("");
 
         assertThat(context.createConsumer(dead, "_AMQ_ORIG_QUEUE = 'jms.queue.source'")
-                        .receive(30_000)
+                        .receive(SOON_MILLIS)
                         .getStringProperty("_AMQ_ORIG_ADDRESS"))
                 .isEqualTo("jms.queue.source");
     }

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.core;
 
+import static io.reprise.broker.model.testing.Waits.SOON_MILLIS;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
@@ -52,7 +53,7 @@ import org.junit.jupiter.api.AfterEach;
  * {@code secret}. The user {@code guest} has only the role of that name; all others are clients.
  */
 abstract class CoreFixture {
-    static final int WAIT_MILLIS = 30_000;
+    static final int WAIT_MILLIS = SOON_MILLIS;
     static final String RECONNECT = "&reconnectAttempts=-1&retryInterval=20";
     static final String DEAD = "#DEAD_MSG_QUEUE";
 

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.core;
 
+import static io.reprise.broker.model.testing.Waits.SOON_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -246,11 +247,11 @@ final class CoreMessageTest extends CoreFixture {
                 .start(EndpointKind.QUEUE, "orders", ReplayRequest.from(new ReplayStart.Beginning()));
         var consumer = context.createConsumer(context.createQueue("orders"));
 
-        Message replayed = consumer.receive(30_000);
+        Message replayed = consumer.receive(SOON_MILLIS);
 
         assertThat(replayed.getIntProperty("JMS_Reprise_Replay")).isOne();
         context.createProducer().send(context.createQueue("orders"), replayed);
-        assertThat(consumer.receive(30_000).propertyExists("JMS_Reprise_Replay"))
+        assertThat(consumer.receive(SOON_MILLIS).propertyExists("JMS_Reprise_Replay"))
                 .isFalse();
     }
 

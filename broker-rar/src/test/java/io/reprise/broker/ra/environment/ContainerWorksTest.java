@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.environment;
 
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.resource.spi.BootstrapContext;
@@ -32,7 +33,7 @@ class ContainerWorksTest {
         try {
             works.execute(ran::countDown);
 
-            assertThat(ran.await(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(ran.await(SOON_SECONDS, TimeUnit.SECONDS)).isTrue();
         } finally {
             works.stop();
         }

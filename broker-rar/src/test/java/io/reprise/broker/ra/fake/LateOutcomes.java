@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.fake;
 
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
@@ -28,7 +29,7 @@ public final class LateOutcomes {
 
     /** Waits for the first acknowledgement, and returns its outcome. */
     public CommitOutcome awaitStored() {
-        return stored.orTimeout(30, TimeUnit.SECONDS).join();
+        return stored.orTimeout(SOON_SECONDS, TimeUnit.SECONDS).join();
     }
 
     /** Reports this outcome for the acknowledgements so far. Later ones are reported at once. */

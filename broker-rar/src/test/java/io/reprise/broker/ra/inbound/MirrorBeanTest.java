@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
+import static io.reprise.broker.model.testing.Waits.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -98,7 +99,7 @@ class MirrorBeanTest {
     private void runUntil(Runnable assertion) {
         await().pollInSameThread()
                 .pollInterval(Duration.ofMillis(1))
-                .atMost(Duration.ofSeconds(60))
+                .atMost(SOON)
                 .untilAsserted(() -> {
                     executor.elapseDelays();
                     executor.runAll();

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
+import static io.reprise.broker.model.testing.Waits.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.LogLines;
@@ -289,7 +290,7 @@ class SessionDeliveryTest {
             if (received.size() == 1) {
                 Transaction transaction = unchecked(manager::getTransaction);
                 Awaitility.await()
-                        .atMost(Duration.ofSeconds(20))
+                        .atMost(SOON)
                         .until(() -> transaction.getStatus() == Status.STATUS_ROLLEDBACK);
                 assertThat(queue.readyCount()).as("the bean still runs").isZero();
             }

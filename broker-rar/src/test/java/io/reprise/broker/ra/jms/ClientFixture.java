@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.jms;
 
+import static io.reprise.broker.model.testing.Waits.SOON_MILLIS;
 import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.ObservedVpn;
 import jakarta.jms.Connection;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** An in-memory broker with the queue {@code orders}, and one started connection to it. */
 public abstract class ClientFixture {
     /** A timeout that expires only in a failing test. */
-    public static final long TIMEOUT_MILLIS = 10_000;
+    public static final long TIMEOUT_MILLIS = SOON_MILLIS;
 
     @RegisterExtension
     public final ObservedBroker broker = new ObservedBroker();

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.jms;
 
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -133,7 +134,7 @@ final class DirectSendingTest extends ClientFixture {
 
         session.createProducer(topic).send(message(session, "DIRECT"), listenerCompleting(completion));
 
-        assertThat(completion.get(10, TimeUnit.SECONDS)).isEqualTo("sent");
+        assertThat(completion.get(SOON_SECONDS, TimeUnit.SECONDS)).isEqualTo("sent");
         assertThat(vpn.live().direct()).hasSize(1);
     }
 
@@ -144,7 +145,7 @@ final class DirectSendingTest extends ClientFixture {
 
         transacted.createProducer(topic).send(message(transacted, "DIRECT"), listenerCompleting(completion));
 
-        assertThat(completion.get(10, TimeUnit.SECONDS)).contains("in a transaction");
+        assertThat(completion.get(SOON_SECONDS, TimeUnit.SECONDS)).contains("in a transaction");
     }
 
     private static CompletionListener listenerCompleting(CompletableFuture<String> completion) {

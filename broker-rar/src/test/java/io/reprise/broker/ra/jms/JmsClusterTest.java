@@ -1,5 +1,7 @@
 package io.reprise.broker.ra.jms;
 
+import static io.reprise.broker.model.testing.Waits.SOON_MILLIS;
+import static io.reprise.broker.model.testing.Waits.SOON;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -35,7 +37,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Clients in the server and stock Qpid JMS clients, on two nodes. */
 @Tag("no-linked-rerun")
 class JmsClusterTest {
-    private static final long WAIT_MILLIS = 30_000;
     private static final RepriseQueue ORDERS = new RepriseQueue("orders");
 
     @RegisterExtension
@@ -61,7 +62,7 @@ class JmsClusterTest {
     }
 
     private static String text(JMSConsumer consumer) {
-        return consumer.receiveBody(String.class, WAIT_MILLIS);
+        return consumer.receiveBody(String.class, SOON_MILLIS);
     }
 
     @Test
@@ -126,7 +127,7 @@ class JmsClusterTest {
         assertThatThrownBy(transacted::commit).isInstanceOf(TransactionRolledBackRuntimeException.class);
         transacted.createProducer().send(topic, "processed " + text(consumer));
         transacted.commit();
-        assertThat(heard.poll(WAIT_MILLIS, TimeUnit.MILLISECONDS).getBody(String.class))
+        assertThat(heard.poll(SOON_MILLIS, TimeUnit.MILLISECONDS).getBody(String.class))
                 .isEqualTo("processed input");
     }
 
@@ -220,7 +221,7 @@ class JmsClusterTest {
         nodes.heal(1);
 
         assertThat(reported)
-                .succeedsWithin(Duration.ofMillis(WAIT_MILLIS))
+                .succeedsWithin(SOON)
                 .asString()
                 .contains("'id' is in use");
     }

@@ -1,5 +1,7 @@
 package io.reprise.broker.ra.live;
 
+import static io.reprise.broker.model.testing.Waits.TOO_LATE;
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -35,7 +37,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests {@link LiveFlow}, which adapts a topic subscription without a queue to a flow. */
 class LiveFlowTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     @RegisterExtension
     private final ObservedBroker broker = new ObservedBroker();
@@ -143,11 +144,11 @@ class LiveFlowTest {
     void receiveBlocksUntilAMessageArrives() throws Exception {
         ConsumerSession session = open("").openSession();
         CompletableFuture<String> received =
-                CompletableFuture.supplyAsync(() -> text(new SynchronousReceiver(session).receive(TIMEOUT)));
+                CompletableFuture.supplyAsync(() -> text(new SynchronousReceiver(session).receive(TOO_LATE)));
 
         live.stream().update("a", 1);
 
-        assertThat(received.get(10, TimeUnit.SECONDS)).isEqualTo("a");
+        assertThat(received.get(SOON_SECONDS, TimeUnit.SECONDS)).isEqualTo("a");
         assertThat(new SynchronousReceiver(session).receive(Duration.ZERO)).isNull();
     }
 
@@ -338,11 +339,11 @@ class LiveFlowTest {
         LiveFlow flow = open("");
         ConsumerSession session = flow.openSession();
         CompletableFuture<String> waiting =
-                CompletableFuture.supplyAsync(() -> text(new SynchronousReceiver(session).receive(TIMEOUT)));
+                CompletableFuture.supplyAsync(() -> text(new SynchronousReceiver(session).receive(TOO_LATE)));
 
         flow.close();
 
-        assertThat(waiting.get(10, TimeUnit.SECONDS)).isEqualTo("none");
+        assertThat(waiting.get(SOON_SECONDS, TimeUnit.SECONDS)).isEqualTo("none");
         assertThat(live.stream().isClosed()).isTrue();
         live.stream().update("a", 1);
         assertThat(new SynchronousReceiver(session).receiveNow()).isNull();

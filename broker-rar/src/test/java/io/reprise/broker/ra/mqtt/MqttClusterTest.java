@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.mqtt;
 
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static io.reprise.broker.model.testing.MqttPeer.PERSISTENT;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -91,7 +92,7 @@ class MqttClusterTest {
                     .send();
 
             for (String expected : List.of("queued", "own")) {
-                assertThat(received.receive(30, TimeUnit.SECONDS).orElseThrow().getPayloadAsBytes())
+                assertThat(received.receive(SOON_SECONDS, TimeUnit.SECONDS).orElseThrow().getPayloadAsBytes())
                         .asString(UTF_8)
                         .isEqualTo(expected);
             }

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.wire;
 
+import static io.reprise.broker.model.testing.Waits.SOON_MILLIS;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,7 +24,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Idle remote consumers with the stock clients' large buffers, on the VPN's owner and on another node. */
 @Tag("no-linked-rerun")
 class EvenDistributionTest {
-    private static final long WAIT_MILLIS = 30_000;
 
     @RegisterExtension
     final TwoNodes nodes = new TwoNodes();
@@ -66,7 +66,7 @@ class EvenDistributionTest {
 
         send(context, context.createQueue("orders"), EndpointKind.QUEUE, 40);
 
-        assertThat(Stream.generate(() -> consumer.receive(WAIT_MILLIS)).limit(38))
+        assertThat(Stream.generate(() -> consumer.receive(SOON_MILLIS)).limit(38))
                 .doesNotContainNull();
     }
 

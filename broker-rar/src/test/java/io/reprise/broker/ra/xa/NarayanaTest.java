@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.xa;
 
+import static io.reprise.broker.model.testing.Waits.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -176,7 +177,7 @@ class NarayanaTest {
         bean.publish("x");
 
         Awaitility.await()
-                .atMost(Duration.ofSeconds(20))
+                .atMost(SOON)
                 .untilAsserted(() -> assertThat(bean.callbacks).contains("returned ROLLED_BACK"));
 
         assertThatThrownBy(manager::commit).isInstanceOf(RollbackException.class);

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.xa;
 
+import static io.reprise.broker.model.testing.Waits.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -270,7 +271,7 @@ class OverlappedCommitTest {
         Transaction transaction = beginWithDatabase(Order.BEAN_DATABASE_SECOND);
         manager.setTransactionTimeout(0);
         afterEnlistment = () -> Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
+                .atMost(SOON)
                 .until(() -> transaction.getStatus() != Status.STATUS_ACTIVE);
 
         assertRollsBack();

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.xa;
 
+import static io.reprise.broker.model.testing.Waits.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -263,7 +264,7 @@ class OverlappedPrepareTest {
         Transaction transaction = begin(order);
         manager.setTransactionTimeout(0);
         Awaitility.await()
-                .atMost(Duration.ofSeconds(30))
+                .atMost(SOON)
                 .until(() -> transaction.getStatus() == Status.STATUS_ROLLEDBACK);
 
         assertRollsBack();

@@ -1,5 +1,6 @@
 package io.reprise.broker.web.receive;
 
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.web.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -43,7 +44,7 @@ record ReceivingClient(HttpServer server, String user, String path) {
 
     /** Starts a receive on another thread. */
     CompletableFuture<TestResponse> receiveAsync(String request) {
-        return CompletableFuture.supplyAsync(() -> receive(request)).orTimeout(30, TimeUnit.SECONDS);
+        return CompletableFuture.supplyAsync(() -> receive(request)).orTimeout(SOON_SECONDS, TimeUnit.SECONDS);
     }
 
     TestResponse unsettled() {

@@ -1,5 +1,6 @@
 package io.reprise.broker.web.undertow;
 
+import static io.reprise.broker.model.testing.Waits.SOON_MILLIS;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -73,7 +74,7 @@ class DeferredResponseTest {
         });
         listener.start();
         socket.connect(listener.getListenerInfo().get(0).getAddress());
-        socket.setSoTimeout(15_000);
+        socket.setSoTimeout(SOON_MILLIS);
     }
 
     @AfterEach

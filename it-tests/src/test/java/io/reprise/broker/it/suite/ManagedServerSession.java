@@ -16,8 +16,6 @@ public class ManagedServerSession implements LauncherSessionListener {
 
     @Override
     public void launcherSessionOpened(LauncherSession session) {
-        // The default of 10 seconds is too short for a server on a busy machine.
-        Awaitility.setDefaultTimeout(Duration.ofMinutes(1));
         System.setProperty("reprise.suite.base", BASE_DIRECTORY.toString());
         System.setProperty("reprise.suite.http.port", Integer.toString(HTTP_PORT));
         System.setProperty("reprise.suite.management.port", Integer.toString(FreePort.any()));

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.cluster.delivery;
 
+import static io.reprise.broker.model.testing.Waits.SOON;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -47,7 +48,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Consumers on {@code node1}, while {@code node0} owns the VPN. A link is the connection between the two nodes. */
 class LinkedDeliveryTest {
-    private static final Duration WAIT = Duration.ofSeconds(30);
     private static final int TTL_MILLIS = 60_000;
     private volatile long skippedMillis;
     private final InMemoryCluster cluster =
@@ -94,7 +94,7 @@ class LinkedDeliveryTest {
     }
 
     private static List<String> receive(DeliverySession session, int count) {
-        return Stream.generate(() -> describe(requireNonNull(session.receive(WAIT))))
+        return Stream.generate(() -> describe(requireNonNull(session.receive(SOON))))
                 .limit(count)
                 .toList();
     }
@@ -169,7 +169,7 @@ class LinkedDeliveryTest {
         Message output = TestVpn.message("q", "output");
         assertLost(linked.commit(WorkUnit.publishing(output).acknowledge(delivery)));
         assertLost(linked.commit(lock.fence(WorkUnit.publishing(output))));
-        assertThat(lost).succeedsWithin(WAIT);
+        assertThat(lost).succeedsWithin(SOON);
         assertThat(backlog("q")).hasSize(3);
     }
 
@@ -218,7 +218,7 @@ class LinkedDeliveryTest {
 
         batch.forEach(session::release);
 
-        Delivery again = requireNonNull(session.take(WAIT));
+        Delivery again = requireNonNull(session.take(SOON));
         assertThat(describe(again)).isEqualTo("a:1?");
         assertThat(session.beginBatch(again)).isTrue();
         assertThat(session.extendBatch(again)).isNull();

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.cluster.live;
 
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -201,7 +202,7 @@ class LinkedLiveTest {
     private LiveEvent next(Supplier<@Nullable LiveEvent> poll) throws InterruptedException {
         LiveEvent event = poll.get();
         while (event == null) {
-            assertThat(ready.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
+            assertThat(ready.tryAcquire(SOON_SECONDS, TimeUnit.SECONDS)).isTrue();
             event = poll.get();
         }
         return event;

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.cluster.management;
 
+import static io.reprise.broker.model.testing.Waits.SOON;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -55,7 +56,7 @@ class LinkedManagementTest {
 
         cluster.node(0).kill();
 
-        assertThat(count).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(1L);
+        assertThat(count).succeedsWithin(SOON).isEqualTo(1L);
     }
 
     @Test

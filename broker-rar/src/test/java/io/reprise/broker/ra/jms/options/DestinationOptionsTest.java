@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.jms.options;
 
+import static io.reprise.broker.model.testing.Waits.SOON_MILLIS;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -232,7 +233,7 @@ public class DestinationOptionsTest extends ClientFixture {
         MessageConsumer consumer =
                 session.createConsumer(session.createQueue("orders?replayFrom=beginning&replayId=2"));
 
-        var replayed = consumer.receive(30_000);
+        var replayed = consumer.receive(SOON_MILLIS);
 
         assertThat(replayed.getIntProperty("JMS_Reprise_Replay")).isEqualTo(2);
         assertThat(replayed.getLongProperty("JMS_Reprise_FirstPublishTime")).isPositive();
@@ -240,7 +241,7 @@ public class DestinationOptionsTest extends ClientFixture {
             assertThat(names.nextElement()).isNotIn("JMS_Reprise_Replay", "JMS_Reprise_FirstPublishTime");
         }
         session.createProducer(session.createQueue("orders")).send(replayed);
-        assertThat(consumer.receive(30_000).propertyExists("JMS_Reprise_Replay"))
+        assertThat(consumer.receive(SOON_MILLIS).propertyExists("JMS_Reprise_Replay"))
                 .isFalse();
     }
 }

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.jms.options;
 
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -242,7 +243,7 @@ final class LiveConsumerTest extends ClientFixture {
         }
 
         for (int seq = 1; seq <= 20; seq++) {
-            assertThat(received.poll(10, TimeUnit.SECONDS)).isEqualTo("m" + seq);
+            assertThat(received.poll(SOON_SECONDS, TimeUnit.SECONDS)).isEqualTo("m" + seq);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.jms.session;
 
+import static io.reprise.broker.model.testing.Waits.SOON_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.jms.JMSException;
@@ -56,7 +57,7 @@ final class StartGateTest {
     void receiveReturnsNullIfNoMessageArrivesWithoutAStop() throws JMSException {
         actionsDuringReceive.add(() -> gate.setOpen(true));
 
-        assertThat(receive(30_000)).isEqualTo("null");
+        assertThat(receive(SOON_MILLIS)).isEqualTo("null");
     }
 
     @Test

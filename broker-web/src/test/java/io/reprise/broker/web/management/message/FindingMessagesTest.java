@@ -1,5 +1,6 @@
 package io.reprise.broker.web.management.message;
 
+import static io.reprise.broker.model.testing.Waits.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.delivery.BindRequest;
@@ -154,7 +155,7 @@ class FindingMessagesTest {
     void headersAndExceptionsNeedTheBrowseRole() {
         MessageVpn vpn = server.engine().api().vpn("default");
         try (Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, "orders", "shop"))) {
-            Delivery delivery = Objects.requireNonNull(flow.openSession().receive(Duration.ofSeconds(10)));
+            Delivery delivery = Objects.requireNonNull(flow.openSession().receive(SOON));
             delivery.recordFailure(new DeliveryFailure("shop.Declined", "card 1234"));
             vpn.fail(delivery).await().orThrow();
         }
