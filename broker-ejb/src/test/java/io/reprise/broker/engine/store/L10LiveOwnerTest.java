@@ -1,5 +1,9 @@
 package io.reprise.broker.engine.store;
 
+import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.InstanceOfAssertFactories.INSTANT;
+import java.time.temporal.ChronoUnit;
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -44,7 +48,8 @@ class L10LiveOwnerTest {
                             failure -> assertThat(failure.code()).isEqualTo(ErrorCode.LIVE_OWNER_EXISTS))
                     .hasMessageContaining(vpn)
                     .hasMessageContaining("host-a:8080")
-                    .hasMessageContaining(LocalDate.now(ZoneOffset.UTC).toString());
+                    .extracting(failure -> Instant.parse(failure.getMessage().replaceAll(".* since (\\S+),.*", "$1")), INSTANT)
+                    .isCloseTo(Instant.now(), within(1, ChronoUnit.HOURS));
             assertThat(owner.verifyOwnership()).isTrue();
             TestDatabase.appendEntries(owner, owner.openingCommitNo() + 1, 1);
         }
