@@ -2,6 +2,7 @@ package io.reprise.broker.web;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.fixture.TestTime;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -53,7 +55,7 @@ public final class TestEngine implements AutoCloseable {
     TestEngine(Instant start) {
         now = new AtomicReference<>(start);
 
-        InMemoryBroker engine = InMemoryBroker.start(this::now, settings -> settings);
+        InMemoryBroker engine = InMemoryBroker.start(new Time(), settings -> settings);
         broker = engine.broker();
         stop = engine::close;
 
@@ -66,6 +68,20 @@ public final class TestEngine implements AutoCloseable {
         broker = cluster.node(node).broker();
         stop = cluster::close;
         observed = observe(broker);
+    }
+
+    private final class Time implements TestTime {
+        @Override
+        public Instant instant() {
+            return now();
+        }
+
+        /** Takes no step of {@link #advanceAtEachReading}. */
+        @Override
+        public long nanoTime() {
+            return TimeUnit.MILLISECONDS.toNanos(
+                    Objects.requireNonNull(now.get()).toEpochMilli());
+        }
     }
 
     private BrokerSpi observe(BrokerSpi target) {

@@ -1,6 +1,7 @@
 package io.reprise.broker.web;
 
 import static io.reprise.broker.model.testing.Waits.SOON;
+
 import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;

@@ -5,4 +5,9 @@ package io.reprise.broker.engine.deliver;
 public interface DispatchTimer {
     /** Runs a task once, after at least the non-negative delay, unless the broker stops first. */
     void schedule(long delayMillis, Runnable task);
+
+    /** Returns the monotonic clock, by which the engine tells elapsed time from a jump of the wall clock. */
+    default long nanoTime() {
+        return System.nanoTime();
+    }
 }

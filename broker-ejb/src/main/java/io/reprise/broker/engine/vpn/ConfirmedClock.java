@@ -65,13 +65,17 @@ final class ConfirmedClock implements InstantSource {
         long nowMillis = wallClock.millis();
         ReferencePoint last = reference;
         long expectedMillis = last.millisAt(nowNanos);
-        if (Math.abs(nowMillis - expectedMillis) > MAX_JUMP_MILLIS) {
-            return isConfirmed(nowMillis, expectedMillis, nowNanos) ? accept(nowMillis, nowNanos) : expectedMillis;
+        boolean jumped = Math.abs(nowMillis - expectedMillis) > MAX_JUMP_MILLIS;
+        if (!jumped && !ignoringJump && nowNanos - last.nanos() <= REFERENCE_INTERVAL_NANOS) {
+            return nowMillis;
         }
-        if (ignoringJump || nowNanos - last.nanos() > REFERENCE_INTERVAL_NANOS) {
-            return accept(nowMillis, nowNanos);
+        if (monotonicNanos.getAsLong() - nowNanos > REFERENCE_INTERVAL_NANOS) {
+            // Time passed between the two readings, so they can neither show a jump nor serve as a reference.
+            return millis();
         }
-        return nowMillis;
+        return !jumped || isConfirmed(nowMillis, expectedMillis, nowNanos)
+                ? accept(nowMillis, nowNanos)
+                : expectedMillis;
     }
 
     /** Returns whether a jump is being ignored; this machine's or the database's clock may then be wrong. */

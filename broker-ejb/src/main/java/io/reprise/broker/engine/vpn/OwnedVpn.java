@@ -123,7 +123,7 @@ final class OwnedVpn implements VpnEpoch {
         Instrumentation instrumentation = context.features().instrumentation();
         DispatchTimer timer = instrumentation.timer(
                 (millis, task) -> context.threads().timer().schedule(millis, () -> runOrRecover(task)));
-        this.wallClock = new ConfirmedClock(context.clock(), System::nanoTime, store::databaseMillis);
+        this.wallClock = new ConfirmedClock(context.clock(), threads.timer()::nanoTime, store::databaseMillis);
         InstantSource clock = instrumentation.clock(wallClock);
 
         EndpointDirectory directory = new EndpointDirectory();

@@ -1,10 +1,10 @@
 package io.reprise.broker.engine.access;
 
-import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.fixture.Acl.assertDenied;
 import static io.reprise.broker.engine.fixture.Acl.bind;
 import static io.reprise.broker.engine.fixture.Acl.publish;
 import static io.reprise.broker.engine.fixture.Acl.queueOwnedBy;
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -457,7 +457,8 @@ class AccessAttackTest {
             done.set(true);
         });
 
-        assertThat(Objects.requireNonNull(seen.get()).get(SOON_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(Objects.requireNonNull(seen.get()).get(SOON_SECONDS, TimeUnit.SECONDS))
+                .isTrue();
     }
 
     private static void awaitBlocked(CountDownLatch begun) {

@@ -1,11 +1,11 @@
 package io.reprise.broker.engine.client;
 
-import static io.reprise.broker.model.testing.Waits.TOO_LATE;
-import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.vpn.TestVpn.SOON;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
+import static io.reprise.broker.model.testing.Waits.TOO_LATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.vpn.TestVpn;

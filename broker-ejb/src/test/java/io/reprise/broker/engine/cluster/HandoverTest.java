@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.cluster;
 
-import static io.reprise.broker.model.testing.Waits.SOON;
 import static io.reprise.broker.engine.cluster.ClusterSteps.alarms;
 import static io.reprise.broker.engine.cluster.ClusterSteps.createQueue;
 import static io.reprise.broker.engine.cluster.ClusterSteps.inBackground;
@@ -8,6 +7,7 @@ import static io.reprise.broker.engine.cluster.ClusterSteps.text;
 import static io.reprise.broker.engine.cluster.ClusterSteps.texts;
 import static io.reprise.broker.engine.cluster.ClusterSteps.unit;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
+import static io.reprise.broker.model.testing.Waits.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,7 +25,6 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.ClusterSpi;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.MessageVpn;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,9 +1,9 @@
 package io.reprise.broker.engine.commit;
 
-import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.vpn.TestVpn.filters;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -113,8 +113,8 @@ class L6ConfigurationCommandTest {
         broker.awaitQueuedOperations(2);
         gate.open();
 
-        List<String> results =
-                List.of(both.get(0).get(SOON_SECONDS, TimeUnit.SECONDS), both.get(1).get(SOON_SECONDS, TimeUnit.SECONDS));
+        List<String> results = List.of(
+                both.get(0).get(SOON_SECONDS, TimeUnit.SECONDS), both.get(1).get(SOON_SECONDS, TimeUnit.SECONDS));
         assertThat(results).containsExactlyInAnyOrder("created", "ALREADY_EXISTS");
     }
 

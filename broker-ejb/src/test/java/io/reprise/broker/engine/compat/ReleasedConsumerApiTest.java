@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.compat;
 
-import static io.reprise.broker.model.testing.Waits.SOON;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
+import static io.reprise.broker.model.testing.Waits.SOON;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,7 +26,6 @@ import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.MessageVpn;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -43,7 +42,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The deprecated consumer types behave on the real engine as they did in earlier versions. */
 @SuppressWarnings("deprecation")
 class ReleasedConsumerApiTest {
-
 
     private final InMemoryBroker broker = InMemoryBroker.start();
     private final MessageVpn vpn = broker.vpn();

@@ -62,7 +62,7 @@ class ExclusiveOrderTest {
                 .orThrow();
         broker.publish("q", "later");
 
-        broker.clock.jump(delay);
+        broker.clock.advanceWithoutTimers(delay);
 
         assertThat(broker.drain(running)).containsExactly("delayed", "later");
     }

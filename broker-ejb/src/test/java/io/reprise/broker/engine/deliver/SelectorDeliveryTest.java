@@ -1,12 +1,11 @@
 package io.reprise.broker.engine.deliver;
 
-import static io.reprise.broker.model.testing.Waits.TOO_LATE;
-import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
-import static io.reprise.broker.engine.vpn.TestVpn.SOON;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.nextText;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
 import static io.reprise.broker.engine.vpn.TestVpn.text;
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
+import static io.reprise.broker.model.testing.Waits.TOO_LATE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

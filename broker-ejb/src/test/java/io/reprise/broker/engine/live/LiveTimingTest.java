@@ -68,7 +68,7 @@ public class LiveTimingTest {
     }
 
     private void advance(long millis) {
-        clock.advance(Duration.ofMillis(millis));
+        engine.advance(Duration.ofMillis(millis));
     }
 
     private LiveSubscription subscribe(LiveStart start) {

@@ -1,13 +1,13 @@
 package io.reprise.broker.engine.redelivery;
 
 import static io.reprise.broker.model.testing.Waits.SOON;
+
 import io.reprise.broker.engine.fixture.ChildJvm;
 import io.reprise.broker.engine.fixture.TestBroker;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 
 /** A broker in a separate process, which a test kills while it moves a message to the dead message queue. */
 final class DeadLetteringProcess implements AutoCloseable {

@@ -43,7 +43,7 @@ class L56TakingTurnsTest {
         broker.publish(Message.to(TopicName.of("quote")).ttlMillis(1_000).build())
                 .orThrow();
         long from = broker.lastCommitNo() + 1;
-        broker.onCommit = () -> broker.clock.jump(Duration.ofSeconds(2));
+        broker.onCommit = () -> broker.clock.advanceWithoutTimers(Duration.ofSeconds(2));
 
         broker.backgroundTasks.runAll();
         broker.awaitIdle();

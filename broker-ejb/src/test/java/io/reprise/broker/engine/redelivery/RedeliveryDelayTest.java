@@ -147,7 +147,7 @@ class RedeliveryDelayTest {
         failNext();
         long due = broker.clock.millis() + 1_000;
 
-        broker.clock.set(due - 60_000);
+        broker.clock.jump(Duration.ofSeconds(-59));
         assertThat(broker.consume("q").receive(NOW)).isNull();
         broker.clock.set(due);
 

@@ -68,7 +68,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
     }
 
     private void advance(long millis) {
-        clock.advance(Duration.ofMillis(millis));
+        broker.advance(Duration.ofMillis(millis));
         run();
     }
 

@@ -387,7 +387,7 @@ class TimeToLiveTest {
         broker.createQueue("q", "q");
         broker.publish(message("first", Duration.ZERO));
         long firstMillis = broker.clock.millis();
-        broker.clock.set(firstMillis - 30_000);
+        broker.clock.jump(Duration.ofSeconds(-30));
 
         broker.publish(message("second", Duration.ofSeconds(5)));
 
@@ -406,7 +406,7 @@ class TimeToLiveTest {
         broker.createQueue("q", "q");
         broker.publish(message("m", Duration.ofHours(1)));
 
-        broker.clock.advance(Duration.ofDays(30));
+        broker.clock.jump(Duration.ofDays(30));
         broker.backgroundTasks.runAll();
         broker.publish(message("later", Duration.ZERO));
 

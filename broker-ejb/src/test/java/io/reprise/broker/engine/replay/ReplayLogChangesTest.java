@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.replay;
 
-import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.vpn.TestVpn.filters;
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -91,7 +91,9 @@ class ReplayLogChangesTest {
         broker.awaitQueuedOperations(2);
         gate.open();
 
-        assertThat(List.of(both.get(0).get(SOON_SECONDS, TimeUnit.SECONDS), both.get(1).get(SOON_SECONDS, TimeUnit.SECONDS)))
+        assertThat(List.of(
+                        both.get(0).get(SOON_SECONDS, TimeUnit.SECONDS),
+                        both.get(1).get(SOON_SECONDS, TimeUnit.SECONDS)))
                 .containsExactlyInAnyOrder("created", "NOT_ALLOWED");
     }
 

@@ -109,7 +109,7 @@ class SlotTest extends ReceiverFixture {
         SlotLease lease = lease();
         session.close();
 
-        clock.advance(SlotLeases.LEASE_LIMIT);
+        broker.advance(SlotLeases.LEASE_LIMIT);
 
         assertRedelivered();
         assertThat(table().write(lease)).isFalse();
@@ -162,7 +162,7 @@ class SlotTest extends ReceiverFixture {
         assertThat(TestVpn.text(other)).isEqualTo("other");
         broker.vpn().commit(WorkUnit.acknowledging(other)).orThrow();
         next.close();
-        clock.advance(SlotLeases.LOCK_LIMIT);
+        broker.advance(SlotLeases.LOCK_LIMIT);
         soon().until(() -> broker.ownerAlarms().isActive(AlarmCode.SLOT_LOCKED, VPN, ""));
 
         if (commits) {

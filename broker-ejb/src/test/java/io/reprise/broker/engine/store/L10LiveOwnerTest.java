@@ -1,17 +1,15 @@
 package io.reprise.broker.engine.store;
 
-import static org.assertj.core.api.Assertions.within;
-import static org.assertj.core.api.InstanceOfAssertFactories.INSTANT;
-import java.time.temporal.ChronoUnit;
-import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.InstanceOfAssertFactories.INSTANT;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import java.time.Duration;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -48,7 +46,9 @@ class L10LiveOwnerTest {
                             failure -> assertThat(failure.code()).isEqualTo(ErrorCode.LIVE_OWNER_EXISTS))
                     .hasMessageContaining(vpn)
                     .hasMessageContaining("host-a:8080")
-                    .extracting(failure -> Instant.parse(failure.getMessage().replaceAll(".* since (\\S+),.*", "$1")), INSTANT)
+                    .extracting(
+                            failure -> Instant.parse(failure.getMessage().replaceAll(".* since (\\S+),.*", "$1")),
+                            INSTANT)
                     .isCloseTo(Instant.now(), within(1, ChronoUnit.HOURS));
             assertThat(owner.verifyOwnership()).isTrue();
             TestDatabase.appendEntries(owner, owner.openingCommitNo() + 1, 1);

@@ -1,10 +1,10 @@
 package io.reprise.broker.engine.vpn;
 
-import static io.reprise.broker.model.testing.Waits.SOON;
 import static io.reprise.broker.engine.fixture.DefinitionTexts.FAIL;
 import static io.reprise.broker.engine.fixture.DefinitionTexts.REPLACE;
 import static io.reprise.broker.engine.fixture.DefinitionTexts.document;
 import static io.reprise.broker.engine.fixture.DefinitionTexts.text;
+import static io.reprise.broker.model.testing.Waits.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.TestBroker;
@@ -22,7 +22,6 @@ import io.reprise.broker.model.vpn.HealthCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;

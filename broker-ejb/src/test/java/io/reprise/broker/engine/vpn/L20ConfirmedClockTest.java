@@ -6,16 +6,20 @@ import io.reprise.broker.engine.fixture.SettableClock;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
 /** A jump of the wall clock is ignored unless the database's clock confirms it [LOG.md L20]. */
 class L20ConfirmedClockTest {
     private final SettableClock wall = new SettableClock();
     private final SettableClock database = new SettableClock();
-    private long nanos = 5;
     private int databaseQueries;
     private boolean databaseUnavailable;
-    private final ConfirmedClock clock = new ConfirmedClock(wall, () -> nanos, this::queryDatabaseClock);
+    private final ConfirmedClock clock = new ConfirmedClock(wall, wall::nanoTime, this::queryDatabaseClock);
     private final long start = wall.millis();
 
     private long queryDatabaseClock() {
@@ -29,7 +33,6 @@ class L20ConfirmedClockTest {
     private void advanceAllClocks(Duration time) {
         wall.advance(time);
         database.advance(time);
-        nanos += time.toNanos();
     }
 
     @Test
@@ -44,9 +47,23 @@ class L20ConfirmedClockTest {
     }
 
     @Test
+    void timeThatPassesBetweenTheReadingsOfTheTwoClocksIsNotTreatedAsAJump() {
+        Queue<Duration> pauses = new ArrayDeque<>(List.of(Duration.ofMinutes(10)));
+        InstantSource afterAPause = () -> {
+            advanceAllClocks(Objects.requireNonNullElse(pauses.poll(), Duration.ZERO));
+            return wall.instant();
+        };
+        ConfirmedClock paused = new ConfirmedClock(afterAPause, wall::nanoTime, this::queryDatabaseClock);
+        databaseUnavailable = true;
+
+        assertThat(paused.millis()).isEqualTo(start + 600_000);
+        assertThat(paused.isIgnoringJump()).isFalse();
+    }
+
+    @Test
     void aSmallCorrectionIsFollowedEitherWay() {
         for (long seconds : new long[] {60, -60, 59, -1}) {
-            wall.advance(Duration.ofSeconds(seconds));
+            wall.jump(Duration.ofSeconds(seconds));
             assertThat(clock.millis()).isEqualTo(wall.millis());
             advanceAllClocks(Duration.ofSeconds(2));
             clock.millis();
@@ -57,7 +74,7 @@ class L20ConfirmedClockTest {
 
     @Test
     void aJumpThatTheDatabaseConfirmsIsFollowed() {
-        wall.advance(Duration.ofHours(3));
+        wall.jump(Duration.ofHours(3));
         database.advance(Duration.ofHours(3).plusSeconds(20));
 
         assertThat(clock.millis()).isEqualTo(start + Duration.ofHours(3).toMillis());
@@ -66,7 +83,7 @@ class L20ConfirmedClockTest {
 
     @Test
     void unconfirmedForwardJumpIsIgnoredAndTimeKeepsAdvancing() {
-        wall.advance(Duration.ofSeconds(61));
+        wall.jump(Duration.ofSeconds(61));
 
         assertThat(clock.millis()).isEqualTo(start);
         assertThat(clock.isIgnoringJump()).isTrue();
@@ -76,17 +93,17 @@ class L20ConfirmedClockTest {
 
     @Test
     void unconfirmedBackwardJumpIsIgnored() {
-        wall.advance(Duration.ofHours(-1));
+        wall.jump(Duration.ofHours(-1));
 
         assertThat(clock.millis()).isEqualTo(start);
     }
 
     @Test
     void correctedWallClockIsFollowedAgain() {
-        wall.advance(Duration.ofHours(1));
+        wall.jump(Duration.ofHours(1));
         assertThat(clock.millis()).isEqualTo(start);
         advanceAllClocks(Duration.ofSeconds(30));
-        wall.advance(Duration.ofHours(-1));
+        wall.jump(Duration.ofHours(-1));
 
         assertThat(clock.millis()).isEqualTo(start + 30_000);
         assertThat(clock.isIgnoringJump()).isFalse();
@@ -94,7 +111,7 @@ class L20ConfirmedClockTest {
 
     @Test
     void ignoredJumpIsRecheckedOnlyEveryTenSeconds() {
-        wall.advance(Duration.ofHours(1));
+        wall.jump(Duration.ofHours(1));
         for (int i = 0; i < 1_000; i++) {
             clock.millis();
         }
@@ -108,7 +125,7 @@ class L20ConfirmedClockTest {
     @Test
     void jumpIsIgnoredWhileTheDatabaseIsUnavailable() {
         databaseUnavailable = true;
-        wall.advance(Duration.ofHours(1));
+        wall.jump(Duration.ofHours(1));
         database.advance(Duration.ofHours(1));
         assertThat(clock.millis()).isEqualTo(start);
 
@@ -119,9 +136,9 @@ class L20ConfirmedClockTest {
 
     @Test
     void wallClockThatIsWrongAtStartupIsIgnored() {
-        wall.advance(Duration.ofDays(365));
+        wall.jump(Duration.ofDays(365));
 
-        ConfirmedClock late = new ConfirmedClock(wall, () -> nanos, this::queryDatabaseClock);
+        ConfirmedClock late = new ConfirmedClock(wall, wall::nanoTime, this::queryDatabaseClock);
 
         assertThat(late.millis()).isEqualTo(start);
         assertThat(late.isIgnoringJump()).isTrue();

@@ -1,10 +1,10 @@
 package io.reprise.broker.engine.vpn;
 
-import static io.reprise.broker.model.testing.Waits.TOO_LATE;
-import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.vpn.TestVpn.SOON;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
+import static io.reprise.broker.model.testing.Waits.TOO_LATE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.vpn;
 
 import static io.reprise.broker.model.testing.Waits.SOON;
+
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.configuration.EngineSettings;
@@ -189,11 +190,7 @@ public final class ReplayingProcess implements AutoCloseable {
         try (DeliverySession session =
                 vpn.bind(new BindRequest(EndpointKind.QUEUE, QUEUE, "child")).openSession()) {
             for (int done = 1; true; done++) {
-                consume(
-                        life.epoch().core(),
-                        vpn,
-                        Objects.requireNonNull(session.receive(SOON)),
-                        events);
+                consume(life.epoch().core(), vpn, Objects.requireNonNull(session.receive(SOON)), events);
                 System.out.println(ACKNOWLEDGED);
                 System.out.flush();
                 publishPermits.release(done % ACKS_PER_PUBLISH == 0 ? 1 : 0);

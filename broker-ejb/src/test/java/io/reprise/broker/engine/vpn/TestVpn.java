@@ -1,13 +1,11 @@
 package io.reprise.broker.engine.vpn;
 
-import io.reprise.broker.model.testing.Waits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.feature.FeatureHost;
-import io.reprise.broker.engine.feature.Instrumentation;
 import io.reprise.broker.engine.fixture.ManualScheduler;
 import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.fixture.SettableClock;
@@ -52,6 +50,7 @@ import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.management.Events;
 import io.reprise.broker.model.spi.transfer.Transfers;
+import io.reprise.broker.model.testing.Waits;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
@@ -59,7 +58,6 @@ import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.model.vpn.Replay;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -108,13 +106,7 @@ public final class TestVpn implements AutoCloseable {
 
     final FeatureHost features = new FeatureHost(this::supervisor);
 
-    private TestVpn(
-            InMemoryVpnStore rows,
-            SettableClock clock,
-            Instrumentation instrumentation,
-            ScriptedStore.Script script,
-            EngineSettings settings) {
-        features.instrument(instrumentation);
+    private TestVpn(InMemoryVpnStore rows, SettableClock clock, ScriptedStore.Script script, EngineSettings settings) {
         this.rows = rows;
         this.clock = clock;
         this.script = script;
@@ -297,20 +289,11 @@ public final class TestVpn implements AutoCloseable {
         return new TestVpn(
                 InMemoryVpnStore.create("default", databaseClock),
                 clock,
-                clock == databaseClock ? trusting(clock) : Instrumentation.NONE,
                 new ScriptedStore.Script(),
-                settings.apply(TestSettings.defaults("test").withMarkAges(NEVER, NEVER).withPublishTimeout(Waits.TOO_LATE))
+                settings.apply(TestSettings.defaults("test")
+                                .withMarkAges(NEVER, NEVER)
+                                .withPublishTimeout(Waits.TOO_LATE))
                         .build());
-    }
-
-    /** Bypasses {@link ConfirmedClock}. While one thread confirms a step of more than a minute, the others would still get the earlier time. */
-    private static Instrumentation trusting(SettableClock clock) {
-        return new Instrumentation() {
-            @Override
-            public InstantSource clock(InstantSource confirmed) {
-                return clock;
-            }
-        };
     }
 
     public InMemoryVpnStore rows() {
@@ -320,7 +303,7 @@ public final class TestVpn implements AutoCloseable {
     /** Stops this VPN cleanly and starts a new one on the same store. */
     public TestVpn restarted() {
         close();
-        return new TestVpn(rows.takeOver(), clock, features.instrumentation(), script, settings);
+        return new TestVpn(rows.takeOver(), clock, script, settings);
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.reprise.broker.engine.vpn;
 
-import static io.reprise.broker.model.testing.Waits.TOO_LATE;
-import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.vpn.TestVpn.SOON;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
+import static io.reprise.broker.model.testing.Waits.TOO_LATE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -332,7 +332,7 @@ class VpnAlarmsTest {
         SettableClock database = new SettableClock();
         broker = TestVpn.start(new SettableClock(), database);
 
-        broker.clock.advance(Duration.ofDays(30));
+        broker.clock.jump(Duration.ofDays(30));
         broker.backgroundTasks.runAll();
         newMonitor().runOnce();
 

@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.fake;
 
 import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
+
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;

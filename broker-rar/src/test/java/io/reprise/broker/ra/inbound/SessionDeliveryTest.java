@@ -289,9 +289,7 @@ class SessionDeliveryTest {
         listener = message -> {
             if (received.size() == 1) {
                 Transaction transaction = unchecked(manager::getTransaction);
-                Awaitility.await()
-                        .atMost(SOON)
-                        .until(() -> transaction.getStatus() == Status.STATUS_ROLLEDBACK);
+                Awaitility.await().atMost(SOON).until(() -> transaction.getStatus() == Status.STATUS_ROLLEDBACK);
                 assertThat(queue.readyCount()).as("the bean still runs").isZero();
             }
         };

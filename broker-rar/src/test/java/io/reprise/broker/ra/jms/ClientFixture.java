@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.jms;
 
 import static io.reprise.broker.model.testing.Waits.SOON_MILLIS;
+
 import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.ObservedVpn;
 import jakarta.jms.Connection;

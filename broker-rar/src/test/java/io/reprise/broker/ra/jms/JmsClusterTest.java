@@ -1,8 +1,8 @@
 package io.reprise.broker.ra.jms;
 
-import static io.reprise.broker.model.testing.Waits.SOON_MILLIS;
-import static io.reprise.broker.model.testing.Waits.SOON;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
+import static io.reprise.broker.model.testing.Waits.SOON;
+import static io.reprise.broker.model.testing.Waits.SOON_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,7 +16,6 @@ import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.Message;
 import jakarta.jms.Topic;
 import jakarta.jms.TransactionRolledBackRuntimeException;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -220,9 +219,6 @@ class JmsClusterTest {
 
         nodes.heal(1);
 
-        assertThat(reported)
-                .succeedsWithin(SOON)
-                .asString()
-                .contains("'id' is in use");
+        assertThat(reported).succeedsWithin(SOON).asString().contains("'id' is in use");
     }
 }

@@ -1,7 +1,7 @@
 package io.reprise.broker.ra.live;
 
-import static io.reprise.broker.model.testing.Waits.TOO_LATE;
 import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
+import static io.reprise.broker.model.testing.Waits.TOO_LATE;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

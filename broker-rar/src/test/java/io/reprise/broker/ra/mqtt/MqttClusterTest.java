@@ -1,8 +1,8 @@
 package io.reprise.broker.ra.mqtt;
 
-import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static io.reprise.broker.model.testing.MqttPeer.PERSISTENT;
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -92,7 +92,9 @@ class MqttClusterTest {
                     .send();
 
             for (String expected : List.of("queued", "own")) {
-                assertThat(received.receive(SOON_SECONDS, TimeUnit.SECONDS).orElseThrow().getPayloadAsBytes())
+                assertThat(received.receive(SOON_SECONDS, TimeUnit.SECONDS)
+                                .orElseThrow()
+                                .getPayloadAsBytes())
                         .asString(UTF_8)
                         .isEqualTo(expected);
             }

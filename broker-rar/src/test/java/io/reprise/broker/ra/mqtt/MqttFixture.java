@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
+import io.reprise.broker.engine.fixture.TestTime;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.definition.DefinitionsReader;
 import io.reprise.broker.model.definition.ImportOptions;
@@ -45,8 +46,8 @@ abstract class MqttFixture {
     /** Moves the engine's clock ahead. */
     final AtomicLong skippedMillis = new AtomicLong();
 
-    InMemoryBroker engine =
-            InMemoryBroker.start(() -> Instant.now().plusMillis(skippedMillis.get()), UnaryOperator.identity());
+    InMemoryBroker engine = InMemoryBroker.start(
+            (TestTime) () -> Instant.now().plusMillis(skippedMillis.get()), UnaryOperator.identity());
     private WireServer server = listen(engine.broker());
 
     private static WireServer listen(BrokerSpi broker) {

@@ -1,7 +1,7 @@
 package io.reprise.broker.ra.wire;
 
-import static io.reprise.broker.model.testing.Waits.SOON_MILLIS;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
+import static io.reprise.broker.model.testing.Waits.SOON_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.endpoint.EndpointKind;

@@ -19,7 +19,6 @@ import jakarta.transaction.Synchronization;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import javax.transaction.xa.XAException;
@@ -270,9 +269,8 @@ class OverlappedCommitTest {
         manager.setTransactionTimeout(1);
         Transaction transaction = beginWithDatabase(Order.BEAN_DATABASE_SECOND);
         manager.setTransactionTimeout(0);
-        afterEnlistment = () -> Awaitility.await()
-                .atMost(SOON)
-                .until(() -> transaction.getStatus() != Status.STATUS_ACTIVE);
+        afterEnlistment =
+                () -> Awaitility.await().atMost(SOON).until(() -> transaction.getStatus() != Status.STATUS_ACTIVE);
 
         assertRollsBack();
         assertThat(vpn.calls()).isEmpty();

@@ -263,9 +263,7 @@ class OverlappedPrepareTest {
         manager.setTransactionTimeout(1);
         Transaction transaction = begin(order);
         manager.setTransactionTimeout(0);
-        Awaitility.await()
-                .atMost(SOON)
-                .until(() -> transaction.getStatus() == Status.STATUS_ROLLEDBACK);
+        Awaitility.await().atMost(SOON).until(() -> transaction.getStatus() == Status.STATUS_ROLLEDBACK);
 
         assertRollsBack();
         assertThat(vpn.calls()).isEmpty();

@@ -3,8 +3,6 @@ package io.reprise.broker.it.suite;
 import io.reprise.broker.it.process.FreePort;
 import io.reprise.broker.it.setup.ShippedServer;
 import java.nio.file.Path;
-import java.time.Duration;
-import org.awaitility.Awaitility;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 

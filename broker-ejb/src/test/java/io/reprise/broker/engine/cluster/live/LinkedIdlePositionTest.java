@@ -19,24 +19,24 @@ import org.junit.jupiter.api.Test;
 class LinkedIdlePositionTest {
     @Test
     void idlePositionCrossesTheLink() {
-        SettableClock clock = new SettableClock();
-        try (InMemoryBroker broker = InMemoryBroker.startAt(FormatLevel.PREVIOUS, clock, settings -> settings)) {
+        try (InMemoryBroker broker =
+                InMemoryBroker.startAt(FormatLevel.PREVIOUS, new SettableClock(), settings -> settings)) {
             LiveSubscription quiet = broker.vpn()
                     .live()
                     .subscribe(LiveRequest.of(TestVpn.filters("quiet"), new LiveStart.Nothing(), "c"), () -> {});
             soon().until(() -> quiet.poll() instanceof LiveEvent.Begun && quiet.poll() == null);
 
-            publishElsewhereAndWait(broker, clock);
+            publishElsewhereAndWait(broker);
             soon().until(() -> quiet.poll() == null && quiet.idlePosition().orElse(0) == 1);
 
             broker.finalizeUpgrade();
-            publishElsewhereAndWait(broker, clock);
+            publishElsewhereAndWait(broker);
             soon().until(() -> quiet.poll() == null && quiet.idlePosition().orElse(0) == 2);
         }
     }
 
-    private static void publishElsewhereAndWait(InMemoryBroker broker, SettableClock clock) {
+    private static void publishElsewhereAndWait(InMemoryBroker broker) {
         broker.vpn().commit(WorkUnit.publishing(TestVpn.message("other", "x"))).orThrow();
-        clock.advance(Duration.ofSeconds(15));
+        broker.advance(Duration.ofSeconds(15));
     }
 }

@@ -114,7 +114,7 @@ class DeliveryPauseTest extends RestorePointFixture {
         broker.awaitWakeUps();
         assertThat(woken).isFalse();
 
-        clock.advance(LIMIT);
+        broker.advance(LIMIT);
 
         soon().untilTrue(woken);
         assertThatThrownBy(() -> createDuring(pause)).hasMessageContaining("ends at its limit");

@@ -80,10 +80,10 @@ class RestorePointTest extends RestorePointFixture {
     @Test
     void timesSelectAsWell() {
         process("before");
-        clock.advance(Duration.ofSeconds(5));
+        broker.advance(Duration.ofSeconds(5));
         Optional<Instant> during = Optional.of(clock.instant());
         process("during");
-        clock.advance(Duration.ofSeconds(5));
+        broker.advance(Duration.ofSeconds(5));
         process("after");
 
         assertThat(replay(ReplayRequest.consumedIn(new ConsumedPeriod(during, during, false))))
@@ -177,7 +177,7 @@ class RestorePointTest extends RestorePointFixture {
         create("p");
         process("m");
 
-        clock.advance(Duration.ofSeconds(40));
+        broker.advance(Duration.ofSeconds(40));
 
         awaitAlarm(true);
         assertThat(points().get("p").covered()).isTrue();
@@ -205,7 +205,7 @@ class RestorePointTest extends RestorePointFixture {
         broker.administration().deleteReplayLog(ReplayLogs.NAME, -1);
         assertThatThrownBy(() -> create("other")).hasMessageContaining("needs a replay log");
         process("unrecorded");
-        clock.advance(Duration.ofSeconds(1));
+        broker.advance(Duration.ofSeconds(1));
 
         enableTheLog();
         process("recorded");

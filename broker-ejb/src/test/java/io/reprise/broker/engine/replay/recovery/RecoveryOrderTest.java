@@ -180,7 +180,7 @@ class RecoveryOrderTest extends RecoveryFixture {
         long id = recover(RecoveryOptions.DEFAULT);
         assertThat(redo(1)).containsExactly("a long text");
 
-        clock.advance(Duration.ofSeconds(30));
+        broker.advance(Duration.ofSeconds(30));
 
         assertThat(redo(1)).containsExactly("another one");
         await(id, RecoveryState.COMPLETE);
@@ -338,7 +338,7 @@ class RecoveryOrderTest extends RecoveryFixture {
         take("q", 3).forEach(delivery -> broker.vpn().fail(delivery).await());
 
         broker.reopen(VPN);
-        clock.advance(Duration.ofSeconds(5));
+        broker.advance(Duration.ofSeconds(5));
 
         assertThat(redo(4, List.of(session("q")))).containsExactly("a", "b", "c", "d");
     }
@@ -360,7 +360,7 @@ class RecoveryOrderTest extends RecoveryFixture {
     private void failAndLetTheRestWait(DeliverySession session) {
         broker.vpn().fail(TestVpn.next(session)).await();
         assertThat(session.receive(Duration.ZERO)).isNull();
-        clock.advance(Duration.ofSeconds(5));
+        broker.advance(Duration.ofSeconds(5));
     }
 
     @Test

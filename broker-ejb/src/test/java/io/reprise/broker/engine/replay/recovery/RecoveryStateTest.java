@@ -118,7 +118,7 @@ class RecoveryStateTest extends RecoveryFixture {
     void aRecreatedQueueIsAGapButANewOneIsNot(String point) {
         create("whole");
         process("a", "b");
-        clock.advance(Duration.ofSeconds(1));
+        broker.advance(Duration.ofSeconds(1));
         broker.administration().createEndpoint(EndpointKind.QUEUE, "new", TestVpn.queue(), List.of());
         assertThat(points().get(point).covered()).isTrue();
 

@@ -134,7 +134,7 @@ class RequestAndReplyTest extends RecoveryFixture {
         getStuck();
         assertThat(recoveries().get(id).reason()).isEmpty();
 
-        clock.advance(Duration.ofSeconds(11));
+        broker.advance(Duration.ofSeconds(11));
 
         assertThat(recoveries().get(id).reason())
                 .contains("holds back a new request on queue 'r'", "again with --without-queue r,");
