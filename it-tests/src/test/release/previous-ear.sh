@@ -1,8 +1,7 @@
 #!/usr/bin/env bash
 # Prints the path of the previous release's EAR, or of the commit in the argument. The first call builds it from the repository's history, and keeps it in ~/.cache/reprise.
 set -euo pipefail
-previous=3fb286257f103847d9569b2d5a7b46c9a9d33ad5
-commit=${1:-$previous}
+commit=${1:-$(awk 'END { print $3 }' "$(dirname "$0")/releases.txt")}
 ear=~/.cache/reprise/$commit/broker-ear.ear
 
 build() {

@@ -22,10 +22,7 @@ suites=(
 internal=()
 
 # Tests that expect a wrong result, as 'package/Class#method', each with the words of the changelog's entry that corrects the result
-corrected=(
-  # "1.4.0 sent a missed direct snapshot as SNAPSHOT before DATA_SYNC. That value now comes as RECOVERED"
-  'continuity/LiveSubscribersUnderLoadIT#everyStreamGetsSnapshotOrMissedMessagesThenEachLaterMessageOnce'
-)
+corrected=()
 
 selection=() options=()
 for argument; do
@@ -35,7 +32,7 @@ done
 
 fail() { echo "$1" >&2; exit 1; }
 own_element() { sed -n "s|^  <$1>\(.*\)</$1>|\1|p" "$2"; }
-commit=$(sed -n 's/^previous=//p' $scripts/previous-ear.sh)
+commit=$(awk 'END { print $3 }' $scripts/releases.txt)
 version=$(own_element version pom.xml)
 git cat-file -e "$commit" || fail "Commit $commit is missing. A shallow clone needs 'git fetch --unshallow'."
 [[ -f it-tests/target/it-tests.jar ]] || fail "This checkout is not built. Run 'mvn -DskipTests package' first."

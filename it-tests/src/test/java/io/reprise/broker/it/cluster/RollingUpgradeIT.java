@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import io.reprise.broker.it.campaign.Campaign;
 import io.reprise.broker.it.manual.ManualPage;
 import io.reprise.broker.it.manual.PageShell;
+import io.reprise.broker.it.release.Release;
 import io.reprise.broker.it.server.ClusterNode;
 import io.reprise.broker.it.server.WildFlyHome;
 import io.reprise.broker.it.suite.BrokerEar;
@@ -140,7 +141,7 @@ class RollingUpgradeIT {
 
     private void assertNothingIsLeftToFinalize() throws InterruptedException {
         assertThat(cli(second).run("nodes").ok())
-                .containsPattern("node1 .* 1.4.0 +6 +6")
+                .containsPattern("node1 .* " + Release.last().name() + " +6 +6")
                 .containsPattern("node2 .* 6 +6");
         assertThat(runFromPage(second, "reprise status"))
                 .contains("Format level 6")

@@ -58,6 +58,7 @@ class ReleasedSettingsTest {
             Map.entry("replayId", Map.of("replayFrom", "beginning")),
             Map.entry("subscriptionDurability", Map.of("subscriptionName", "audit", "clientId", "shop")),
             Map.entry("shareSubscriptions", Map.of("subscriptionName", "audit")),
+            Map.entry("notifyLive", Map.of("topicDelivery", "direct", "mirror", "true")),
             Map.entry("failurePauseInterval", Map.of("maxSequentialDeliveryFailures", "5")),
             Map.entry("sharedDataSourceRequired", Map.of("sharedDataSource", "java:/shop")),
             Map.entry("snapshot", Map.of("topicDelivery", "direct")),
@@ -90,6 +91,10 @@ class ReleasedSettingsTest {
                 case "overlapXa" -> check(setting, fromSystem(XaOverlap.ENABLED::read));
                 case "outageExceptions", "rejectExceptions", "maxSequentialDeliveryFailures", "failurePauseInterval" ->
                     check(setting, fromSystem(() -> activate(ActivationProperty.VPN, Map.of())));
+                case "maxUnconfirmedMessages" ->
+                    check(
+                            new Setting(setting.scope(), setting.name(), usualDefault(setting), setting.allowed()),
+                            fromSystem(() -> activate(ActivationProperty.VPN, Map.of())));
                 case "sharedDataSourceRequired" ->
                     assertThat(SharingSettings.ofBean(Optional.of("shop"), Optional.empty()))
                             .contains(new SharingSettings("shop", Boolean.parseBoolean(setting.defaultValue())));
@@ -124,7 +129,7 @@ class ReleasedSettingsTest {
                 assertThat(activate(property, Map.of(setting.name(), usual)))
                         .as("the default of " + setting)
                         .usingRecursiveComparison()
-                        .ignoringFields("remarks")
+                        .ignoringFields("remarks", "delivery.unconfirmed.setByBean")
                         .isEqualTo(activate(property, Map.of()));
             }
         });

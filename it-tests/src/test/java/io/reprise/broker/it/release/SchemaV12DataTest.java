@@ -12,6 +12,6 @@ class SchemaV12DataTest extends SchemaV12Checks {
 
     @BeforeAll
     static void openTheDump() throws IOException {
-        open(Baseline.V12);
+        open(Release.named("V12").folder());
     }
 }

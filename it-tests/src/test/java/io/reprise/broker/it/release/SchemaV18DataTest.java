@@ -12,6 +12,6 @@ class SchemaV18DataTest extends SchemaV18Checks {
 
     @BeforeAll
     static void openTheDump() throws IOException {
-        open(Baseline.V18);
+        open(Release.named("V18").folder());
     }
 }

@@ -12,6 +12,6 @@ class SchemaV22DataTest extends SchemaV22Checks {
 
     @BeforeAll
     static void openTheDump() throws IOException {
-        open(Baseline.V22);
+        open(Release.named("1.0.0").folder());
     }
 }

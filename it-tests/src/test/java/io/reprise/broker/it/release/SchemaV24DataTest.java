@@ -12,6 +12,6 @@ class SchemaV24DataTest extends SchemaV24Checks {
 
     @BeforeAll
     static void openTheDump() throws IOException {
-        open(Baseline.V24);
+        open(Release.named("1.1.0").folder());
     }
 }

@@ -12,6 +12,6 @@ class SchemaV27DataTest extends SchemaV27Checks {
 
     @BeforeAll
     static void openTheDump() throws IOException {
-        open(Baseline.V27);
+        open(Release.named("1.2.0").folder());
     }
 }

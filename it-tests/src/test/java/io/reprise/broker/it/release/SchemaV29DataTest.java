@@ -23,7 +23,7 @@ class SchemaV29DataTest extends SchemaV27Checks {
 
     @BeforeAll
     static void openTheDump() throws IOException {
-        open(Baseline.V29);
+        open(Release.named("1.3.0").folder());
     }
 
     @Test

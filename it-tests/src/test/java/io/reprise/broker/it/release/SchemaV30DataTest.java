@@ -13,7 +13,7 @@ class SchemaV30DataTest extends SchemaV29DataTest {
 
     @BeforeAll
     static void openTheDump() throws IOException {
-        open(Baseline.V30);
+        open(Release.named("1.4.0").folder());
     }
 
     @Test

@@ -12,6 +12,6 @@ class SchemaV9DataTest extends ReleasedDataTest {
 
     @BeforeAll
     static void openTheDump() throws IOException {
-        open(Baseline.V9);
+        open(Release.named("V9").folder());
     }
 }

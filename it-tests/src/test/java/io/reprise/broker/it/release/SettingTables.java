@@ -14,6 +14,7 @@ final class SettingTables {
     private static final Pattern CODE = Pattern.compile("`([^`]*)`");
 
     private final Set<String> lines = new TreeSet<>();
+    private String title = "";
     private String heading = "";
     private List<String> columns = List.of();
 
@@ -31,8 +32,12 @@ final class SettingTables {
     }
 
     private void read(String line) {
-        if (line.startsWith("#")) {
+        if (line.startsWith("# ")) {
+            title = line;
             heading = line;
+        } else if (line.startsWith("#")) {
+            // Such a section continues the one before it.
+            heading = line.startsWith("### Rarely") ? heading : line;
         } else if (line.startsWith("| `")) {
             row(cells(line));
         } else if (line.startsWith("| ")) {
@@ -81,7 +86,7 @@ final class SettingTables {
     private String scopeOfHeading() {
         if (heading.contains("`")) {
             return heading.replaceAll("/\\{[^/]*}|`", "").replaceFirst(".*[/ ]", "");
-        } else if (heading.contains("Activation")) {
+        } else if (heading.contains("Activation") || title.contains("Activation")) {
             return Setting.ACTIVATION;
         } else if (heading.contains("topic endpoints")) {
             return "queues";

@@ -15,6 +15,9 @@ class SkippedLevelDataTest extends SchemaV18Checks {
 
     @BeforeAll
     static void openTheDump() throws IOException {
-        open(Baseline.HELD_DATABASE.lines(Baseline.V22), UpgradePolicy.AUTOMATIC, FormatLevel.LATEST);
+        open(
+                Baseline.HELD_DATABASE.lines(Release.named("1.0.0").folder()),
+                UpgradePolicy.AUTOMATIC,
+                FormatLevel.LATEST);
     }
 }

@@ -15,6 +15,9 @@ class SkippedLevelV24DataTest extends SchemaV18Checks {
 
     @BeforeAll
     static void openTheDump() throws IOException {
-        open(Baseline.HELD_DATABASE.lines(Baseline.V24), UpgradePolicy.AUTOMATIC, FormatLevel.LATEST);
+        open(
+                Baseline.HELD_DATABASE.lines(Release.named("1.1.0").folder()),
+                UpgradePolicy.AUTOMATIC,
+                FormatLevel.LATEST);
     }
 }

@@ -15,6 +15,9 @@ class SkippedLevelV27DataTest extends SchemaV18Checks {
 
     @BeforeAll
     static void openTheDump() throws IOException {
-        open(Baseline.HELD_DATABASE.lines(Baseline.V27), UpgradePolicy.AUTOMATIC, FormatLevel.LATEST);
+        open(
+                Baseline.HELD_DATABASE.lines(Release.named("1.2.0").folder()),
+                UpgradePolicy.AUTOMATIC,
+                FormatLevel.LATEST);
     }
 }

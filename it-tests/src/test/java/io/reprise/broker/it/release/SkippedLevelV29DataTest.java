@@ -15,6 +15,9 @@ class SkippedLevelV29DataTest extends SchemaV27Checks {
 
     @BeforeAll
     static void openTheDump() throws IOException {
-        open(Baseline.HELD_DATABASE.lines(Baseline.V29), UpgradePolicy.AUTOMATIC, FormatLevel.LATEST);
+        open(
+                Baseline.HELD_DATABASE.lines(Release.named("1.3.0").folder()),
+                UpgradePolicy.AUTOMATIC,
+                FormatLevel.LATEST);
     }
 }

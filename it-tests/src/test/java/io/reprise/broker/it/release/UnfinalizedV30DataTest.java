@@ -15,6 +15,6 @@ class UnfinalizedV30DataTest extends SchemaV29DataTest {
 
     @BeforeAll
     static void openTheDump() throws IOException {
-        open(Baseline.HELD_DATABASE.lines(Baseline.V30), UpgradePolicy.HOLD, FormatLevel.FIVE);
+        open(Baseline.HELD_DATABASE.lines(Release.named("1.4.0").folder()), UpgradePolicy.HOLD, FormatLevel.FIVE);
     }
 }

@@ -1,0 +1,20 @@
+package io.reprise.broker.it.release;
+
+import io.reprise.broker.engine.store.UpgradePolicy;
+import io.reprise.broker.model.format.FormatLevel;
+import java.io.IOException;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+
+/** Release 1.5.0 still held this database at level 5, and the current broker goes on holding it. */
+@Tag("slow")
+class UnfinalizedRelease15DataTest extends SchemaV29DataTest {
+    UnfinalizedRelease15DataTest(String vpnName) {
+        super(vpnName);
+    }
+
+    @BeforeAll
+    static void openTheDump() throws IOException {
+        open(Baseline.HELD_DATABASE.lines(Release.named("1.5.0").folder()), UpgradePolicy.HOLD, FormatLevel.FIVE);
+    }
+}
