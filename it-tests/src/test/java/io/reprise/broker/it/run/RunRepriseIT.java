@@ -12,20 +12,24 @@ import io.reprise.broker.it.process.FileTree;
 import io.reprise.broker.it.process.FreePort;
 import io.reprise.broker.it.process.JavaProcess;
 import io.reprise.broker.it.server.ServerManagement;
+import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.TestSchema;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
+import org.jboss.dmr.ModelNode;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.exporter.ZipExporter;
@@ -64,6 +68,7 @@ class RunRepriseIT {
                 .start();
         List<String> priceLines = prices.inputReader(UTF_8).lines().toList();
         try {
+            assertEndsClean(second.outputLines());
             assertAcceptsUnescapedUrls(second.outputLines());
             assertServesARemoteClient(second.outputLines());
             assertDeploysPlainPersistenceUnit(DATA.resolve("twice"), managementPort);
@@ -122,6 +127,25 @@ class RunRepriseIT {
         String hint = output.get(output.size() - 1);
         assertThat(Path.of(hint.replaceFirst(".*PATH=\"\\$PATH:(.*)\"", "$1"), "reprise"))
                 .isExecutable();
+    }
+
+    /** A message that waits for a consumer would become a warning, so none may be left. */
+    private static void assertEndsClean(List<String> output) {
+        Matcher cli = Pattern.compile("REPRISE_URL=(\\S+)/reprise REPRISE_USER=admin REPRISE_PASSWORD=(\\S+)")
+                .matcher(String.join("\n", output));
+        assertThat(cli.find()).isTrue();
+        RepriseClient client = new RepriseClient(URI.create(cli.group(1)), "admin", cli.group(2));
+        List<ModelNode> queues =
+                client.configure("GET", "queues?count=100", Map.of()).asList();
+
+        assertThat(queues).isNotEmpty().allSatisfy(queue -> {
+            Map<String, ModelNode> statistics =
+                    client.statistics(queue.get("queueName").asString());
+            assertThat(statistics.get("totalMsgCount").asLong()).isZero();
+            assertThat(statistics.get("conditionSeverity").asString()).isIn("ok", "info");
+            assertThat(statistics.getOrDefault("replayState", new ModelNode()).asString())
+                    .isNotIn("initializing", "active", "pending-complete");
+        });
     }
 
     /** The unit uses the default datasource and WildFly's default second-level cache. */

@@ -26,7 +26,7 @@ final class SubscriptionCorrectionStep {
         this.out = out;
     }
 
-    /** Recreates the queue with the misspelt subscription. */
+    /** Recreates the queue, which an interrupted run may have left, with the misspelt subscription. */
     void prepare() {
         if (client.hasQueue(QUEUE)) {
             client.deleteQueue(QUEUE);
@@ -49,5 +49,7 @@ final class SubscriptionCorrectionStep {
         client.awaitReplayed(QUEUE, REPLAY_TIMEOUT);
         counts.add("predicted by a dry run of the replay", predicted, DemonstrationResult.STRONG);
         counts.add("replayed to the corrected queue", client.depth(QUEUE), DemonstrationResult.STRONG);
+        // It has no consumer, so its messages would be the console's first warning.
+        client.deleteQueue(QUEUE);
     }
 }
