@@ -16,6 +16,10 @@ import java.util.regex.Pattern;
 /** Compares MariaDB's present settings with the production checklist. It needs no privilege. */
 record DatabaseAdvice(Connection connection, Report report) {
     private static final String SUBJECT = "MariaDB";
+    private static final String OLD_CONNECTIONS =
+            "The broker's connections are older than the change of binlog_row_image "
+                    + "or binlog_annotate_row_events, so the binary log still gets each message body more than once. Restart "
+                    + "WildFly to open new ones.";
     private static final Duration MIN_REPLICA_TIMEOUT = Duration.ofMinutes(1);
     private static final Pattern WRITES_WHEN_READ_ONLY =
             Pattern.compile("GRANT [A-Z_, ]*(ALL PRIVILEGES|READ_ONLY ADMIN)[A-Z_, ]* ON \\*\\.\\* ");
@@ -34,8 +38,12 @@ record DatabaseAdvice(Connection connection, Report report) {
         if (ServerCheck.isGalera(connection)) {
             return;
         }
-        if (SessionSettings.repeatsBodies(connection)) {
-            report.add(AdviceCode.DATABASE_SETTING, SUBJECT, SessionSettings.REPEATED_BODIES + ".");
+        if (SessionSettings.repeatsBodies(connection, "session")) {
+            boolean serverWide = SessionSettings.repeatsBodies(connection, "global");
+            report.add(
+                    AdviceCode.DATABASE_SETTING,
+                    SUBJECT,
+                    serverWide ? SessionSettings.REPEATED_BODIES + "." : OLD_CONNECTIONS);
         }
         replicationGap().ifPresent(gap -> report.add(AdviceCode.NO_REPLICA, SUBJECT, gap));
         if (number("log_bin") == 1

@@ -17,8 +17,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class SessionSettings {
     static final String REPEATED_BODIES = "The binary log gets each message body up to three times. To log it once, "
-            + "grant BINLOG ADMIN to the broker's database user and restart the broker, or set binlog_row_image = MINIMAL "
-            + "and binlog_annotate_row_events = OFF in MariaDB";
+            + "grant BINLOG ADMIN to the broker's database user and restart the broker. Or set binlog_row_image = MINIMAL "
+            + "and binlog_annotate_row_events = OFF in MariaDB, which takes effect only on new connections. A server-wide "
+            + "MINIMAL breaks change data capture and flashback for every schema";
 
     private static final System.Logger LOG = SafeLogger.of(SessionSettings.class);
 
@@ -73,7 +74,7 @@ final class SessionSettings {
     /** By default the binary log gets each body three times: in the inserted row, in the text of the insert, and in the deleted row. */
     private void logBodiesOnce(Connection connection) throws SQLException {
         try (Statement sql = connection.createStatement()) {
-            if (repeatsBodies(connection)) {
+            if (repeatsBodies(connection, "session")) {
                 sql.execute("SET SESSION binlog_row_image = 'MINIMAL', binlog_annotate_row_events = OFF");
             }
         } catch (SQLException failure) {
@@ -86,10 +87,11 @@ final class SessionSettings {
         }
     }
 
-    static boolean repeatsBodies(Connection connection) throws SQLException {
+    /** @param scope {@code session}, or {@code global} for the connections that open from now on */
+    static boolean repeatsBodies(Connection connection, String scope) throws SQLException {
         try (Statement sql = connection.createStatement();
-                ResultSet row = sql.executeQuery(
-                        "SELECT @@log_bin AND (@@binlog_row_image <> 'MINIMAL' OR @@binlog_annotate_row_events)")) {
+                ResultSet row = sql.executeQuery("SELECT @@log_bin AND (@@" + scope
+                        + ".binlog_row_image <> 'MINIMAL' OR @@" + scope + ".binlog_annotate_row_events)")) {
             return row.next() && row.getBoolean(1);
         }
     }

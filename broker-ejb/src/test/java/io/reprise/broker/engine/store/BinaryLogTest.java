@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,6 +59,33 @@ class BinaryLogTest {
             database.advise(1, (code, subject, detail) -> advice.add(detail));
             assertThat(advice).filteredOn(line -> line.contains("BINLOG ADMIN")).hasSize(copies == 1 ? 0 : 1);
         }
+    }
+
+    @Test
+    void adviceWarnsOfTheServerWideSettingAndThenAsksOnlyForNewConnections() {
+        String schema = server.newDatabase();
+        server.execute("GRANT ALL ON " + schema + ".* TO advised@'%' IDENTIFIED BY 'secret'");
+        try (Database database = Database.connect(server.url(schema), "advised", "secret", TestDatabase.OPTIONS)) {
+            assertThat(binaryLogAdvice(database)).contains("BINLOG ADMIN", "new connections", "change data capture");
+
+            server.execute("SET GLOBAL binlog_row_image = MINIMAL, GLOBAL binlog_annotate_row_events = OFF");
+
+            assertThat(binaryLogAdvice(database))
+                    .contains("older than", "Restart")
+                    .doesNotContain("BINLOG ADMIN");
+            try (Database restarted = Database.connect(server.url(schema), "advised", "secret", TestDatabase.OPTIONS)) {
+                assertThat(binaryLogAdvice(restarted)).isEmpty();
+            }
+        } finally {
+            server.execute("SET GLOBAL binlog_row_image = FULL, GLOBAL binlog_annotate_row_events = ON");
+        }
+    }
+
+    private static String binaryLogAdvice(Database database) {
+        List<String> advice = new ArrayList<>();
+        database.advise(1, (code, subject, detail) -> advice.add(detail));
+        advice.removeIf(line -> !line.contains("binary log"));
+        return String.join("\n", advice);
     }
 
     private static long loggedBytes() throws SQLException {
