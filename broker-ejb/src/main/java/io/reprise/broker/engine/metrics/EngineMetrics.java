@@ -22,6 +22,7 @@ import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.management.EventCode;
 import io.reprise.broker.model.spi.management.Events;
 import io.reprise.broker.model.spi.management.Retention;
+import io.reprise.broker.model.spi.management.TimedActivation;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.spi.wire.WireRegistry;
 import java.io.IOException;
@@ -176,6 +177,10 @@ public final class EngineMetrics {
                     }
                 })
                 .register(registry);
+    }
+
+    public void registerBeans(Supplier<List<TimedActivation>> activations) {
+        registry.register(new BeanMetrics(activations));
     }
 
     public void registerListeners(WireRegistry wire) {

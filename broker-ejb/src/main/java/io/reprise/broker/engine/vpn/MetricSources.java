@@ -4,7 +4,9 @@ import io.reprise.broker.engine.metrics.EndpointSeries;
 import io.reprise.broker.engine.metrics.EngineMetrics;
 import io.reprise.broker.engine.metrics.EngineMetrics.Source;
 import io.reprise.broker.engine.retention.OldestMessageFinder;
+import io.reprise.broker.model.spi.management.Activations;
 import io.reprise.broker.model.spi.management.PushCountersRegistry;
+import io.reprise.broker.model.spi.management.TimedActivation;
 import io.reprise.broker.model.spi.wire.WireRegistry;
 import java.util.Optional;
 import java.util.function.Function;
@@ -14,6 +16,8 @@ record MetricSources(EngineBroker broker, VpnRegistry vpns) {
     void register(EngineMetrics metrics, OwnedVpn.EngineContext context, HistoryListMonitor history) {
         metrics.registerMemory(context.memory(), context.backlogMemory(), context.failures());
         metrics.registerListeners(broker.shared(WireRegistry.class, WireRegistry::new));
+        Activations activations = broker.shared(Activations.class, Activations::new);
+        metrics.registerBeans(() -> activations.ofType(TimedActivation.class));
         metrics.registerDatabaseHistory(history::length);
         metrics.registerCluster(() -> broker.forClients().cluster().nodes());
 

@@ -18,8 +18,10 @@ import io.reprise.broker.model.replay.ReplayLogStatus;
 import io.reprise.broker.model.spi.ThreadFailures;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.management.Events;
+import io.reprise.broker.model.spi.management.MessageTimes;
 import io.reprise.broker.model.spi.management.PushCounters;
 import io.reprise.broker.model.spi.management.Retention;
+import io.reprise.broker.model.spi.management.TimedActivation;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.spi.wire.WireRegistry;
 import java.io.ByteArrayOutputStream;
@@ -28,6 +30,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that docs/reference/metrics.md lists exactly the metrics that a scrape returns. */
@@ -35,6 +38,8 @@ class MetricsDocumentTest {
     private static final VpnStatistics EMPTY_STATISTICS = new VpnStatistics(
             "ACTIVE", 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
             0);
+
+    private record IdleBean(Bean bean, MessageTimes messageTimes) implements TimedActivation {}
 
     private static String scrape() throws IOException {
         EngineMetrics metrics = new EngineMetrics();
@@ -71,6 +76,8 @@ class MetricsDocumentTest {
         metrics.registerMemory(new MemoryBudget(0, task -> {}), new BacklogMemory(0), new ThreadFailures());
         metrics.registerDatabaseHistory(() -> 7);
         metrics.registerCluster(List::of);
+        metrics.registerBeans(() -> List.of(new IdleBean(
+                new TimedActivation.Bean("default", "shop.OrderBean", EndpointKind.QUEUE, "q"), new MessageTimes())));
         metrics.registerListeners(new WireRegistry());
         metrics.registerPushes(sink -> sink.accept("default", List.of(new PushCounters().snapshot())));
         metrics.registerLive(sink -> sink.accept("default", LiveStatistics.NONE));
@@ -95,6 +102,21 @@ class MetricsDocumentTest {
         assertThat(scrape())
                 .contains("reprise_build_info{commit=\"%s\",version=\"%s\"} 1"
                         .formatted(build.commit(), build.version()));
+    }
+
+    @Test
+    void seriesOfBeansAreBounded() throws IOException {
+        EngineMetrics metrics = new EngineMetrics();
+        metrics.registerBeans(() -> IntStream.rangeClosed(0, BeanMetrics.MAX_BEANS)
+                .mapToObj(number -> new TimedActivation.Bean("default", "Bean" + number, EndpointKind.QUEUE, "q"))
+                .<TimedActivation>map(bean -> new IdleBean(bean, new MessageTimes()))
+                .toList());
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+        metrics.write(out);
+
+        assertThat(out.toString(StandardCharsets.UTF_8).lines().filter(line -> line.startsWith("reprise_bean_")))
+                .hasSize(200 * 18);
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.management.ManagedActivation;
+import io.reprise.broker.model.spi.management.MessageTimes;
 import io.reprise.broker.ra.server.UsedResources;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -15,13 +16,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks which thread of one bean has which message, and which of its failures have been logged. Thread-safe. */
+/** Tracks which thread of one bean has which message, how long its messages take, and which of its failures have been logged. Thread-safe. */
 final class BeanCalls {
     private static final System.Logger LOG = SafeLogger.of(BeanCalls.class);
 
     private final Map<Thread, Running> running = new ConcurrentHashMap<>();
     private final Set<CompletableFuture<Void>> foreignBatches = ConcurrentHashMap.newKeySet();
     private final UsedResources resources = new UsedResources();
+    private final MessageTimes times = new MessageTimes();
     private final BeanFailureLog failures;
     private final InstantSource clock;
     private final Predicate<Delivery> inOutage;
@@ -29,6 +31,7 @@ final class BeanCalls {
     private record Running(Delivery delivery, long startMillis) {}
 
     private volatile String creationFailure = "";
+    private volatile String endpointName = "";
 
     /** @param inOutage whether a delivery is a probe, or the retry of an uncounted failure */
     BeanCalls(String bean, InstantSource clock, Predicate<Delivery> inOutage) {
@@ -45,7 +48,23 @@ final class BeanCalls {
 
     void end() {
         resources.leave();
-        running.remove(Thread.currentThread());
+        Running call = running.remove(Thread.currentThread());
+        if (call != null) {
+            times.record(clock.millis() - call.startMillis());
+        }
+    }
+
+    MessageTimes times() {
+        return times;
+    }
+
+    void boundTo(String endpoint) {
+        endpointName = endpoint;
+    }
+
+    /** Returns the endpoint of the bean's latest flow. */
+    String endpointName() {
+        return endpointName;
     }
 
     /** Records that another bean's {@link DeliveryBatch} may call this bean until it has ended. */

@@ -44,6 +44,9 @@ final class BeanEndpoint {
         /** Returns the delivery of the latest message. */
         Delivery current();
 
+        /** Returns the bean that gets that message. */
+        BoundBean bean();
+
         /** Returns the listener for that message, given the one that began the transaction. */
         MessageListener listener(MessageListener own) throws UnavailableException;
 
@@ -200,7 +203,8 @@ final class BeanEndpoint {
                     endSpan(null);
                     span = Tracing.SERVER.process(
                             messages.current().message(),
-                            factory.getEndpointClass().getClassLoader());
+                            messages.bean().factory().getEndpointClass(),
+                            messages.bean().calls().endpointName());
                 }
                 messages.listener(listener).onMessage(message);
                 message = messages.hasRoom()

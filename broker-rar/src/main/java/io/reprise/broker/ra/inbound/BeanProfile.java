@@ -26,6 +26,10 @@ record BeanProfile(
         Optional<CommitTimes.Waiting> waiting,
         boolean hasReceived) {
     String className() {
+        return classNameOf(activation);
+    }
+
+    static String classNameOf(String activation) {
         return activation.replaceFirst("#\\d+$", "");
     }
 

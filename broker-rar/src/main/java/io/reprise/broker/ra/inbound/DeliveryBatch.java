@@ -80,6 +80,11 @@ final class DeliveryBatch implements BeanEndpoint.Messages, AutoCloseable {
         return last().delivery();
     }
 
+    @Override
+    public BoundBean bean() {
+        return last().bean();
+    }
+
     /** Another bean joins the thread's transaction, because it gets no {@code beforeDelivery} [WILDFLY.md 1]. */
     @Override
     public MessageListener listener(MessageListener own) throws UnavailableException {

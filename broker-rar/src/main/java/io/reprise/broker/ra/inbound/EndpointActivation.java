@@ -9,6 +9,8 @@ import io.reprise.broker.model.spi.management.ActivationView;
 import io.reprise.broker.model.spi.management.Activations;
 import io.reprise.broker.model.spi.management.DeployedApplication;
 import io.reprise.broker.model.spi.management.ManagedActivation;
+import io.reprise.broker.model.spi.management.MessageTimes;
+import io.reprise.broker.model.spi.management.TimedActivation;
 import io.reprise.broker.model.spi.transfer.SubscriberText;
 import io.reprise.broker.model.work.Uninterruptibly;
 import io.reprise.broker.ra.artemis.ArtemisSnapshot;
@@ -32,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Each {@code endpointActivation} creates a new instance, even if the container passes the same objects after a
  * suspend or stop-delivery [WILDFLY.md 11]. Thread-safe.
  */
-public final class EndpointActivation implements Activation, ManagedActivation {
+public final class EndpointActivation implements Activation, ManagedActivation, TimedActivation {
     private static final Logger LOG = SafeLogger.of(EndpointActivation.class);
 
     private final String name;
@@ -186,6 +188,18 @@ public final class EndpointActivation implements Activation, ManagedActivation {
         return calls.list();
     }
 
+    @Override
+    public Bean bean() {
+        ResolvedDestination destination = endpoint.destination();
+        return new Bean(
+                destination.vpnName(), BeanProfile.classNameOf(name), destination.kind(), destination.displayName());
+    }
+
+    @Override
+    public MessageTimes messageTimes() {
+        return calls.times();
+    }
+
     /** Returns the server's name for the module that has the bean's class. */
     String module() {
         return presenters.module();
@@ -222,6 +236,7 @@ public final class EndpointActivation implements Activation, ManagedActivation {
         @Override
         public BoundFlow bind(BrokerSpi broker) {
             ConsumerFlow flow = endpoint.bind(broker);
+            calls.boundTo(endpoint.destination().displayName());
             FlowPause pause = new FlowPause(
                     flow,
                     settings.pausePolicy(name),

@@ -5,20 +5,24 @@ import io.opentelemetry.api.trace.SpanBuilder;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.StatusCode;
+import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.context.Scope;
 import io.opentelemetry.context.propagation.TextMapGetter;
+import io.opentelemetry.context.propagation.TextMapPropagator;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.TraceContext;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The spans that docs/tracing.md describes. */
 final class OpenTelemetryTracing implements Tracing {
     private static final W3CTraceContextPropagator W3C = W3CTraceContextPropagator.getInstance();
+    private static final FieldGetter FIELDS = new FieldGetter();
 
     private final ApplicationTracers tracers = new ApplicationTracers();
 
@@ -31,32 +35,40 @@ final class OpenTelemetryTracing implements Tracing {
         SpanContext carried = carriedBy(message);
         boolean chosen = carried.isValid()
                 && !carried.getTraceId().equals(Span.current().getSpanContext().getTraceId());
-        SpanBuilder builder = describe("send", message, Thread.currentThread().getContextClassLoader());
+        ApplicationTracers.Parts application = tracers.of(Thread.currentThread().getContextClassLoader());
+        SpanBuilder builder = describe("send", message, application.tracer());
         Span span = (chosen
                         ? builder.setSpanKind(SpanKind.CLIENT).addLink(carried)
                         : builder.setSpanKind(SpanKind.PRODUCER))
                 .startSpan();
-        return new Send(chosen ? message : withContextOf(span, message), new RunningSpan(span, Scope.noop()));
+        Message sent = chosen ? message : withFieldsOf(application.propagators(), span, withContextOf(span, message));
+        return new Send(sent, new RunningSpan(span, Scope.noop()));
     }
 
+    /** The W3C context comes first, because every protocol carries it, whichever propagators the server has. */
     @Override
     @SuppressWarnings("MustBeClosedChecker") // RunningSpan.end closes the scope.
-    public Operation process(Message message, ClassLoader application) {
-        SpanContext sender = carriedBy(message);
-        Span span = describe("process", message, application)
+    public Operation process(Message message, Class<?> bean, String endpointName) {
+        ApplicationTracers.Parts application = tracers.of(bean.getClassLoader());
+        Context received = application.propagators().extract(Context.root(), message.properties(), FIELDS);
+        SpanContext carried = carriedBy(message);
+        SpanContext sender =
+                carried.isValid() ? carried : Span.fromContext(received).getSpanContext();
+        Span span = describe("process", message, application.tracer())
+                .setAttribute("reprise.endpoint", endpointName)
+                .setAttribute("reprise.bean", bean.getName())
                 .setSpanKind(SpanKind.CONSUMER)
-                .setParent(Context.root().with(Span.wrap(sender)))
+                .setParent(received.with(Span.wrap(sender)))
                 .addLink(sender)
                 .startSpan();
-        return new RunningSpan(span, Context.root().with(span).makeCurrent());
+        return new RunningSpan(span, received.with(span).makeCurrent());
     }
 
-    private SpanBuilder describe(String operation, Message message, ClassLoader application) {
+    private static SpanBuilder describe(String operation, Message message, Tracer tracer) {
         TopicName topic = message.topic();
         String destination = topic.isQueueTopic() ? topic.queueName() : topic.text();
         boolean temporary = topic.isTemporaryDestination();
-        SpanBuilder span = tracers.of(application)
-                .spanBuilder(temporary ? operation : operation + " " + destination)
+        SpanBuilder span = tracer.spanBuilder(temporary ? operation : operation + " " + destination)
                 .setAttribute("messaging.system", "jms")
                 .setAttribute("messaging.operation.name", operation)
                 .setAttribute("messaging.operation.type", operation)
@@ -76,7 +88,7 @@ final class OpenTelemetryTracing implements Tracing {
     /** Returns an invalid context if the message has none. */
     private static SpanContext carriedBy(Message message) {
         return TraceContext.of(message)
-                .map(context -> Span.fromContext(W3C.extract(Context.root(), context.fields(), new FieldGetter()))
+                .map(context -> Span.fromContext(W3C.extract(Context.root(), context.fields(), FIELDS))
                         .getSpanContext())
                 .orElse(SpanContext.getInvalid());
     }
@@ -87,6 +99,22 @@ final class OpenTelemetryTracing implements Tracing {
         return TraceContext.parse(fields.get(TraceContext.PARENT), fields.get(TraceContext.STATE))
                 .map(context -> context.applyTo(message))
                 .orElse(message);
+    }
+
+    /** Adds the propagators' other fields, such as baggage. A property of the same name may be the application's own data, so it stays. */
+    private static Message withFieldsOf(TextMapPropagator propagators, Span span, Message message) {
+        Map<String, Object> added = new LinkedHashMap<>();
+        propagators.inject(Context.current().with(span), added, (carrier, name, value) -> {
+            if (!W3C.fields().contains(name) && !message.properties().containsKey(name)) {
+                added.put(name, value);
+            }
+        });
+        if (added.isEmpty()) {
+            return message;
+        }
+        Map<String, Object> properties = new LinkedHashMap<>(message.properties());
+        properties.putAll(added);
+        return message.withProperties(properties);
     }
 
     private record RunningSpan(Span span, Scope scope) implements Operation {
@@ -102,15 +130,15 @@ final class OpenTelemetryTracing implements Tracing {
         }
     }
 
-    private static final class FieldGetter implements TextMapGetter<Map<String, String>> {
+    private static final class FieldGetter implements TextMapGetter<Map<String, ?>> {
         @Override
-        public Iterable<String> keys(Map<String, String> fields) {
+        public Iterable<String> keys(Map<String, ?> fields) {
             return fields.keySet();
         }
 
         @Override
-        public @Nullable String get(@Nullable Map<String, String> fields, String name) {
-            return fields == null ? null : fields.get(name);
+        public @Nullable String get(@Nullable Map<String, ?> fields, String name) {
+            return fields != null && fields.get(name) instanceof String text ? text : null;
         }
     }
 }

@@ -23,7 +23,7 @@ public interface Tracing {
     Send send(Message message);
 
     /** Starts the span of a bean's work on a message. It is the thread's current span until it ends. */
-    Operation process(Message message, ClassLoader application);
+    Operation process(Message message, Class<?> bean, String endpointName);
 
     /** The subsystem adds its modules to every deployment that uses CDI, as the broker's does. */
     private static @Nullable Tracing detect() {

@@ -27,11 +27,17 @@ public class OrderResource {
 
     @POST
     public void send(
-            @PathParam("queue") String queue, @QueryParam("traceparent") @Nullable String parent, String text) {
+            @PathParam("queue") String queue,
+            @QueryParam("traceparent") @Nullable String parent,
+            @QueryParam("baggage") @Nullable String baggage,
+            String text) {
         try (JMSContext context = requireNonNull(factory).createContext()) {
             JMSProducer producer = context.createProducer().setJMSCorrelationID("order-1");
             if (parent != null) {
                 producer.setProperty("traceparent", parent);
+            }
+            if (baggage != null) {
+                producer.setProperty("baggage", baggage);
             }
             producer.send(context.createQueue(queue), text);
         }

@@ -115,7 +115,9 @@ class TracingIT {
                         "messaging.operation.type", "process",
                         "messaging.destination.name", "orders",
                         "messaging.message.id", send.attributes().getOrDefault("messaging.message.id", ""),
-                        "messaging.message.conversation_id", "order-1"));
+                        "messaging.message.conversation_id", "order-1",
+                        "reprise.endpoint", "orders",
+                        "reprise.bean", BookingBean.class.getName()));
         assertThat(shipped(trace)).containsExactly("00-" + trace + "-" + forward.id() + "-01 shop=1");
     }
 
@@ -167,6 +169,30 @@ class TracingIT {
         assertThat(shipped(chosen)).containsExactly(parent(chosen) + " ");
     }
 
+    @Test
+    void baggageReachesEachBeanAlsoInAnApplicationWithoutCdi() {
+        String trace = "6".repeat(32);
+
+        api.atServerRoot().post("shop/send/orders", "ok", "traceparent", parent(trace), "baggage", "tenant=north");
+
+        assertThat(propertiesOfShipped(trace))
+                .singleElement()
+                .satisfies(properties ->
+                        assertThat(properties.getString("baggage", "")).isEqualTo("tenant=north"));
+    }
+
+    @Test
+    void propertyThatTheApplicationHasSetIsNotReplacedByBaggage() {
+        String trace = "7".repeat(32);
+
+        api.atServerRoot()
+                .post("shop/send/shipped?baggage=suitcase", "ok", "traceparent", parent(trace), "baggage", "a=b");
+
+        assertThat(propertiesOfShipped(trace))
+                .map(properties -> properties.getString("baggage"))
+                .containsExactly("suitcase");
+    }
+
     private static String parent(String trace) {
         return "00-" + trace + "-" + CALLER + "-01";
     }
@@ -184,6 +210,12 @@ class TracingIT {
 
     /** Waits for a message of the trace on the last queue, and returns its context. */
     private static List<String> shipped(String trace) {
+        return propertiesOfShipped(trace).stream()
+                .map(properties -> properties.getString("traceparent") + " " + properties.getString("tracestate", ""))
+                .toList();
+    }
+
+    private static List<JsonObject> propertiesOfShipped(String trace) {
         String consumers = "rest/v1/default/QUEUE/shipped/consumers";
         String consumer = consumers + "/"
                 + api.json("POST", consumers, "{'selector':'traceparent LIKE \\u0027%" + trace + "%\\u0027'}")
@@ -194,7 +226,6 @@ class TracingIT {
         api.delete(consumer);
         return received.getJsonArray("messages").getValuesAs(JsonObject.class).stream()
                 .map(message -> message.getJsonObject("properties"))
-                .map(properties -> properties.getString("traceparent") + " " + properties.getString("tracestate", ""))
                 .toList();
     }
 }
