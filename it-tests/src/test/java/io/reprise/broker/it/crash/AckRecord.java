@@ -12,10 +12,9 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * Records the outcome of each of one publisher's messages as a line, before the next message is sent. The line has
+ * Records each of one publisher's messages as a line before it is sent, and as another when its outcome is known. A line has
  * reached the operating system when the call returns, so it survives a kill of this process.
  */
 final class AckRecord implements AutoCloseable {
@@ -40,8 +39,8 @@ final class AckRecord implements AutoCloseable {
         write('a', first, last);
     }
 
-    /** Records that the outcome of the messages is unknown. */
-    void unknown(int first, int last) throws IOException {
+    /** Records that the messages are about to be sent. Their outcome is unknown unless a later line gives it. */
+    void sending(int first, int last) throws IOException {
         write('u', first, last);
     }
 
@@ -66,15 +65,6 @@ final class AckRecord implements AutoCloseable {
         file.close();
     }
 
-    /** Returns the number of lines that a publisher has written so far. */
-    static long lines(String publisher) {
-        try {
-            return Files.exists(path(publisher)) ? Files.size(path(publisher)) / LINE_BYTES : 0;
-        } catch (IOException failure) {
-            throw new java.io.UncheckedIOException(failure);
-        }
-    }
-
     /** Cheap enough to poll during a long run. */
     static long acknowledgedCount(String publisher) throws IOException {
         byte[] lines = Files.exists(path(publisher)) ? Files.readAllBytes(path(publisher)) : new byte[0];
@@ -84,15 +74,7 @@ final class AckRecord implements AutoCloseable {
     }
 
     /** The numbers of a publisher's messages, by outcome. */
-    record SendOutcomes(Set<Integer> acknowledged, Set<Integer> unknown, Set<Integer> rolledBack) {
-
-        /** Returns the highest recorded number, or 0 if there is none. */
-        int last() {
-            return Stream.of(acknowledged, unknown, rolledBack)
-                    .flatMap(Set::stream)
-                    .reduce(0, Math::max);
-        }
-    }
+    record SendOutcomes(Set<Integer> acknowledged, Set<Integer> unknown, Set<Integer> rolledBack) {}
 
     /** Reads a publisher's record, and ignores a line that a kill truncated. */
     static SendOutcomes read(String publisher) throws IOException {
@@ -108,6 +90,8 @@ final class AckRecord implements AutoCloseable {
                 }
             }
         }
+        outcomes.unknown().removeAll(outcomes.acknowledged());
+        outcomes.unknown().removeAll(outcomes.rolledBack());
         return outcomes;
     }
 

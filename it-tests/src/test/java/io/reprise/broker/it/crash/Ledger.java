@@ -21,6 +21,7 @@ final class Ledger {
     private final EffectDatabase database;
     private long acknowledged;
     private long unknown;
+    private long unknownButProcessed;
     private long processed;
     private long repeated;
     private boolean usesLastResources = true;
@@ -75,8 +76,6 @@ final class Ledger {
         Set<Integer> unsent = new TreeSet<>(processedCounts.keySet());
         unsent.removeAll(outcomes.acknowledged());
         unsent.removeAll(outcomes.unknown());
-        // One call may have been in progress at the kill, so its outcome is unknown.
-        unsent.removeIf(number -> number > outcomes.last() && number <= outcomes.last() + batch);
         assertThat(unsent).as("messages of %s that nobody sent", publisher).isEmpty();
 
         checkDuplicates(publisher, processedCounts);
@@ -87,6 +86,8 @@ final class Ledger {
         }
         acknowledged += outcomes.acknowledged().size();
         unknown += outcomes.unknown().size();
+        unknownButProcessed +=
+                outcomes.unknown().stream().filter(processedCounts::containsKey).count();
         processed += processedCounts.size();
     }
 
@@ -137,10 +138,15 @@ final class Ledger {
                 .isEmpty();
     }
 
+    /** Returns the totals for the manual, and asserts that they add up. */
     String summary() {
+        assertThat(processed)
+                .as("processed messages, of %d confirmed sends and %d with an unknown outcome", acknowledged, unknown)
+                .isEqualTo(acknowledged + unknownButProcessed);
         String totals = format(
-                "%,d sends were confirmed, and %,d had an unknown outcome. %,d were processed: 0 lost, 0 twice",
-                acknowledged, unknown, processed);
+                "%,d sends were confirmed. %,d had an unknown outcome, and %,d of those arrived."
+                        + " %,d were processed: 0 lost, 0 twice",
+                acknowledged, unknown, unknownButProcessed, processed);
         return totals
                 + (usesLastResources ? format(" with XA, and %,d twice with a non-XA last resource.", repeated) : ".");
     }

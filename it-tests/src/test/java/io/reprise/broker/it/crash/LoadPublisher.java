@@ -53,12 +53,11 @@ public class LoadPublisher {
             for (int first = 1; !loadSwitch.isOff(); first += batch) {
                 int last = first + batch - 1;
                 long pauseMillis = BACKOFF_MILLIS;
+                record.sending(first, last);
                 try {
                     if (trySend(publisher, first, last, random, lastResources)) {
                         record.acknowledged(first, last);
                         pauseMillis = batch * Long.getLong(PAUSE_MILLIS, 0);
-                    } else {
-                        record.unknown(first, last);
                     }
                 } catch (RollbackException rejection) {
                     record.rolledBack(first, last);
