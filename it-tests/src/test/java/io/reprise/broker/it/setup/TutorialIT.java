@@ -20,14 +20,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/tutorial.md outside the checkout: saves its files, runs its commands and compares their output with the page's. */
+/** Follows docs/tutorial.md and docs/ear.md outside the checkout: saves a page's files, runs its commands and compares their output with the page's. */
 @Tag("system")
 class TutorialIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     /** These commands only read, so they are repeated until the bean has caught up. */
     private static final Pattern QUERY =
-            Pattern.compile("mariadb shop -Be 'SELECT .*|reprise (dead list|replay status) .*");
+            Pattern.compile("mariadb \\w+ -Be 'SELECT .*|reprise (dead list|replay status) .*");
 
     private final StringBuilder exports = new StringBuilder();
     private PageShell.@Nullable Running secondTerminal;
@@ -37,15 +37,25 @@ class TutorialIT {
 
     @Test
     void everyStepGivesTheOutputOnThePage() throws Exception {
-        Path project = Files.createDirectory(folder.resolve("shop"));
+        follow("tutorial.md", "mermaid");
+    }
+
+    @Test
+    void theEarOfTheArchiveIsBuiltAndRunAsItsPageSays() throws Exception {
+        follow("ear.md", "java");
+    }
+
+    /** @param illustrations the language of the blocks that the reader neither saves nor runs */
+    private void follow(String page, String illustrations) throws Exception {
+        Path project = Files.createDirectory(folder.resolve("project"));
         try (EmbeddedMariaDb database = EmbeddedMariaDb.startTemporary();
                 LocalRepository repository = new LocalRepository(folder.resolve("repository"))) {
             PageShell shell = shellWithPrerequisites(project, database).with(repository.environment());
 
-            for (Block block : ManualPage.named("tutorial.md").blocks()) {
+            for (Block block : ManualPage.named(page).blocks()) {
                 if (!block.file().isEmpty()) {
                     Files.writeString(project.resolve(block.file()), block.code());
-                } else if (!block.language().equals("mermaid")) {
+                } else if (!block.language().equals(illustrations)) {
                     assertThat(block.language()).as(block.code()).isEqualTo("sh");
                     run(shell, onThisMachine(block.code(), database), block.output());
                 }
@@ -74,10 +84,11 @@ class TutorialIT {
                         String.join(" ", JavaProcess.serverOptions()) + " -Djava.net.preferIPv4Stack=true"));
     }
 
-    /** Replaces the default addresses with the test's own. */
-    private static String onThisMachine(String commands, EmbeddedMariaDb database) {
+    /** Replaces the default addresses and the archive's folder with the test's own. */
+    private String onThisMachine(String commands, EmbeddedMariaDb database) {
         String controller = " --controller=127.0.0.1:" + ShippedServer.MANAGEMENT_PORT;
         return commands.replace("localhost:3306", "127.0.0.1:" + database.port())
+                .replace("~/reprise-archive", folder.toString())
                 .replace("@localhost", "@127.0.0.1")
                 .replace("http://localhost:8080", ShippedServer.HTTP_URI.toString())
                 .replace(

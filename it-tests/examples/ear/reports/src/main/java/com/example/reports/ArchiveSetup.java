@@ -15,6 +15,7 @@ import jakarta.ejb.EJB;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
@@ -23,6 +24,7 @@ import java.util.concurrent.locks.LockSupport;
 @Startup
 public class ArchiveSetup {
     private static final Caller CALLER = Caller.application("default");
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
     @EJB(lookup = Routing.JNDI_NAME)
     private Routing routing;
@@ -32,20 +34,11 @@ public class ArchiveSetup {
 
     @PostConstruct
     void start() {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                createQueue();
-                ReplayRequest all = ReplayRequest.from(new ReplayStart.Beginning());
-                replay.startOnce(CALLER, EndpointKind.QUEUE, "archive", "archive-1", all);
-                return;
-            } catch (BrokerException e) {
-                // While the server boots, the VPN may still be starting.
-                if (!e.code().retryable() || attempt == 120) {
-                    throw e;
-                }
-                LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
-            }
-        }
+        ReplayRequest all = ReplayRequest.from(new ReplayStart.Beginning());
+        whenBrokerIsReady(() -> {
+            createQueue();
+            replay.startOnce(CALLER, EndpointKind.QUEUE, "archive", "archive-1", all);
+        });
     }
 
     private void createQueue() {
@@ -56,6 +49,22 @@ public class ArchiveSetup {
         } catch (BrokerException e) {
             if (e.code() != ErrorCode.ALREADY_EXISTS) {
                 throw e;
+            }
+        }
+    }
+
+    /** Repeats the calls once a second while the broker is still starting. */
+    private static void whenBrokerIsReady(Runnable calls) {
+        Instant deadline = Instant.now().plus(START_TIMEOUT);
+        while (true) {
+            try {
+                calls.run();
+                return;
+            } catch (BrokerException e) {
+                if (!e.code().retryable() || Instant.now().isAfter(deadline)) {
+                    throw e;
+                }
+                LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
             }
         }
     }
