@@ -15,6 +15,7 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.ra.jms.RepriseQueue;
 import jakarta.jms.Connection;
+import jakarta.jms.DeliveryMode;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
@@ -27,10 +28,12 @@ import jakarta.jms.Session;
 import jakarta.jms.TemporaryQueue;
 import jakarta.jms.TemporaryTopic;
 import jakarta.jms.TransactionRolledBackException;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.apache.qpid.jms.JmsQueue;
 import org.apache.qpid.protonj2.types.Symbol;
@@ -172,6 +175,34 @@ class RemoteQueueTest extends AmqpFixture {
     void rejectsASendToAFullQueue() {
         JmsQueue small = createQueue("small", Map.of("maxMsgSpoolUsage", 1));
         JMSProducer producer = context().createProducer().send(small, new byte[700_000]);
+
+        assertThatThrownBy(() -> producer.send(small, new byte[700_000]))
+                .isInstanceOf(ResourceAllocationRuntimeException.class)
+                .hasMessageContaining("queue-quota-exceeded");
+    }
+
+    @Test
+    void reportsARefusedNonPersistentSendOnlyToTheExceptionListener() {
+        JmsQueue small = createQueue("small", Map.of("maxMsgSpoolUsage", 1));
+        JMSContext context = context();
+        CompletableFuture<JMSException> reported = new CompletableFuture<>();
+        context.setExceptionListener(reported::complete);
+        JMSProducer producer = context.createProducer().send(small, new byte[700_000]);
+
+        producer.setDeliveryMode(DeliveryMode.NON_PERSISTENT).send(small, new byte[700_000]);
+
+        assertThat(reported)
+                .succeedsWithin(Duration.ofMillis(WAIT_MILLIS))
+                .satisfies(refusal -> assertThat(refusal).hasMessageContaining("queue-quota-exceeded"));
+    }
+
+    @Test
+    void rejectsANonPersistentSendToAFullQueueIfTheClientWaits() {
+        JmsQueue small = createQueue("small", Map.of("maxMsgSpoolUsage", 1));
+        JMSProducer producer = context("?jms.forceSyncSend=true", JMSContext.AUTO_ACKNOWLEDGE)
+                .createProducer()
+                .setDeliveryMode(DeliveryMode.NON_PERSISTENT)
+                .send(small, new byte[700_000]);
 
         assertThatThrownBy(() -> producer.send(small, new byte[700_000]))
                 .isInstanceOf(ResourceAllocationRuntimeException.class)

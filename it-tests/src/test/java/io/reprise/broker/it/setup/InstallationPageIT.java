@@ -55,7 +55,7 @@ class InstallationPageIT {
         ShippedServer.removeFromConfiguration("<https-listener [^>]*>");
         TestSchema administrator = TestSchema.create();
         String name = administrator.column("SELECT DATABASE()").get(0) + "_page";
-        for (String statement : page.code("sql").get(0).lines().toList()) {
+        for (String statement : page.code("sql").stream().flatMap(String::lines).toList()) {
             administrator.execute(statement.replace("reprise", name).replaceFirst(";.*", ""));
         }
         schema = new TestSchema(administrator.jdbcUrl() + "_page", name, PASSWORD);

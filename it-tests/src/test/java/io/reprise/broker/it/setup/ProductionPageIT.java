@@ -203,7 +203,8 @@ class ProductionPageIT {
     }
 
     private void clearAdvice(EmbeddedMariaDb replica) throws Exception {
-        followUnderLoad("GRANT REPLICATION");
+        follow("GRANT REPLICATION");
+        followUnderLoad("backup.tmp");
         new PageShell(folder).restoreFiles(replica, PAGE.commands("--copy-back"));
         new PageShell(folder)
                 .withDatabase(replica)
