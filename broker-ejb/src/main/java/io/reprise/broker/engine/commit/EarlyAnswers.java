@@ -20,7 +20,8 @@ final class EarlyAnswers {
 
     /** Notes the place of an operation that is about to be queued. */
     void arriving(Operation operation) {
-        if (operation instanceof ConfigurationOperation) {
+        if (operation instanceof ConfigurationOperation
+                || (operation instanceof CommitterTask task && task.reroutes())) {
             beginChange();
             operation.whenDecided(Runnable::run, outcome -> endChange());
         }

@@ -7,6 +7,7 @@ import io.reprise.broker.engine.deliver.DispatchTimer;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.ReplayWakeup;
 import io.reprise.broker.engine.deliver.SettlementSink;
+import io.reprise.broker.engine.deliver.UnappliedSends;
 import io.reprise.broker.engine.deliver.VpnDispatch;
 import io.reprise.broker.engine.deliver.read.MessageReader;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
@@ -63,6 +64,7 @@ public final class VpnCore {
     private final VpnDispatch dispatch;
     private final Intake intake;
     private final Committer committer;
+    private final UnappliedSends sends;
     private final EngineSettings settings;
     private final OverflowControl overflow;
     private final Room room;
@@ -106,6 +108,7 @@ public final class VpnCore {
         this.intake =
                 new Intake(settings.intakeKib(), settings.promotionKib(), marks, new OperationTimeouts(timer), memory);
         this.timer = timer;
+        this.sends = new UnappliedSends(settings.sendWait(), settings.statisticsWait(), this::stalledNanos);
         this.dispatch = new VpnDispatch(new DispatchContext(
                 store.vpn(),
                 originBits,
@@ -118,7 +121,8 @@ public final class VpnCore {
                 new DeliveryTokens(),
                 state.sessions()::exists,
                 store.status()::mayPresent,
-                maxFailurePause));
+                maxFailurePause,
+                sends));
         directory.all().forEach(endpoint -> dispatch.load(endpoint, state.endpoint(endpoint.id()), state));
         this.overflow = new OverflowControl(dispatch);
         this.room = new Room(
@@ -139,6 +143,10 @@ public final class VpnCore {
                 logQuota,
                 parked,
                 room.usage());
+    }
+
+    private long stalledNanos() {
+        return store.status().fault().isEmpty() ? committer.busyNanos() : Long.MAX_VALUE;
     }
 
     private ConsumerProgress progressOf(long endpointId) {
@@ -221,6 +229,17 @@ public final class VpnCore {
 
     public Intake intake() {
         return intake;
+    }
+
+    public UnappliedSends sends() {
+        return sends;
+    }
+
+    /** Waits until the non-persistent sends so far are applied, or throws. For an action, which must not go on without them. */
+    public void awaitSends() {
+        if (!sends.isEmpty()) {
+            callOnCommitter(vpn -> true);
+        }
     }
 
     public OverflowControl overflow() {
@@ -404,8 +423,19 @@ public final class VpnCore {
      * @throws io.reprise.broker.model.error.BrokerException if the committer has stopped
      */
     public <T> T callOnCommitter(Function<VpnState, T> task) {
+        return call(task, false);
+    }
+
+    /** Like {@link #callOnCommitter}, for a task that may change where messages go. No send is answered early until it has run. */
+    public <T> T rerouteOnCommitter(Function<VpnState, T> task) {
+        return call(task, true);
+    }
+
+    private <T> T call(Function<VpnState, T> task, boolean reroutes) {
         AtomicReference<@Nullable T> result = new AtomicReference<>();
-        submitToCommitter(vpn -> result.set(task.apply(vpn))).await().orThrow();
+        offer(new CommitterTask(() -> result.set(task.apply(state)), reroutes, timeoutMillis()))
+                .await()
+                .orThrow();
         T computed = result.get();
         if (computed == null) {
             throw new BrokerException(ErrorCode.VPN_DOWN, "not computed");

@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
  * @param node this server's name, which is reported to other servers that find it owning a VPN
  * @param memoryBytes the memory budget of the broker; 0 derives it from the heap
  * @param backlogMemoryBytes the heap that stored messages may take; 0 derives it from the heap
+ * @param sendWait how long a reader waits for a non-persistent send that has returned but is not stored yet. Only tests change it
  */
 public record EngineSettings(
         String node,
@@ -27,8 +28,10 @@ public record EngineSettings(
         long memoryBytes,
         long backlogMemoryBytes,
         Duration maxFailurePause,
-        Duration stuckDeliveryAge) {
+        Duration stuckDeliveryAge,
+        Duration sendWait) {
     private static final long MIB = 1 << 20;
+    private static final Duration SEND_WAIT = Duration.ofSeconds(2);
 
     public static EngineSettings defaults(String node) {
         return from(Configuration.defaults(), node);
@@ -51,7 +54,13 @@ public record EngineSettings(
                 configuration.number(EngineKeys.MEMORY_BUDGET) * MIB,
                 configuration.number(EngineKeys.BACKLOG_MEMORY) * MIB,
                 configuration.millis(EngineKeys.MAX_FAILURE_PAUSE),
-                configuration.millis(EngineKeys.STUCK_DELIVERY_AGE));
+                configuration.millis(EngineKeys.STUCK_DELIVERY_AGE),
+                SEND_WAIT);
+    }
+
+    /** Returns the {@link #sendWait} of statistics, which must still answer when the database hangs. */
+    public Duration statisticsWait() {
+        return sendWait.dividedBy(8);
     }
 
     /** Returns a memory budget. Unless its size is configured, it is large enough for the cache and publish queue of one VPN. */

@@ -22,6 +22,7 @@ import java.util.function.Predicate;
  * @param hasSessionRecord tells whether any client session has a record with the given key
  * @param mayPresent false, which stops deliveries, while another broker could have taken the VPN over [LOG.md L10]
  * @param maxFailurePause the limit of {@link FailurePauses}
+ * @param sends the non-persistent sends for which a receive may have to wait
  */
 public record DispatchContext(
         String vpn,
@@ -35,4 +36,5 @@ public record DispatchContext(
         DeliveryTokens tokens,
         Predicate<String> hasSessionRecord,
         BooleanSupplier mayPresent,
-        Duration maxFailurePause) {}
+        Duration maxFailurePause,
+        UnappliedSends sends) {}

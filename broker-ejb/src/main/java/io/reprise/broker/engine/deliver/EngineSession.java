@@ -23,6 +23,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.Receive;
 import io.reprise.broker.model.spi.consumer.RedoBatch;
 import io.reprise.broker.model.work.HandOff;
 import java.time.Duration;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -37,6 +39,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +68,9 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     private volatile boolean takesTurns;
     private volatile long progressMillis;
     private volatile @Nullable EngineConnection connection;
+
+    /** Used only by the receiving thread. */
+    private boolean hasTaken;
 
     EngineSession(EndpointDispatch dispatch, EngineFlow flow) {
         this(dispatch, flow, new BeanCommit());
@@ -130,7 +136,8 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
 
     @Override
     public @Nullable Delivery take(Duration timeout) {
-        long deadlineNanos = System.nanoTime() + timeout.toNanos();
+        long startNanos = System.nanoTime();
+        long deadlineNanos = startNanos + timeout.toNanos();
         boolean searches =
                 flow.scan() != null || isPartitioned() || dispatch.config().ordersGroups();
         BooleanSupplier timedOut = timeout.isZero()
@@ -138,8 +145,19 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
                 : () -> searches
                         && (System.nanoTime() - deadlineNanos >= 0
                                 || Thread.currentThread().isInterrupted());
+        // A bean only lingers here, and a poll waits for sends in takeNow.
+        if (timeout.isZero() || beanCommit.isBean() || context().sends().isEmpty()) {
+            return takeUntil(deadlineNanos, timedOut, () -> takeNow(timedOut));
+        }
+        TakeAfterSends receive = new TakeAfterSends(this, startNanos, () -> takeApplied(timedOut));
+        Delivery taken = takeUntil(deadlineNanos, timedOut, receive::inOrder);
+        return taken != null || Thread.currentThread().isInterrupted() ? taken : receive.afterWaiting();
+    }
+
+    private @Nullable Delivery takeUntil(
+            long deadlineNanos, BooleanSupplier timedOut, Supplier<@Nullable Delivery> take) {
         while (true) {
-            Delivery delivery = takeNow(timedOut);
+            Delivery delivery = take.get();
             if (delivery != null || isEnded()) {
                 return delivery;
             }
@@ -176,8 +194,24 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
 
     @Override
     public @Nullable EngineDelivery takeNow(BooleanSupplier timedOut) {
+        if (context().sends().isEmpty()) {
+            return takeApplied(timedOut);
+        }
+        OptionalLong start = Receive.startOf(timedOut);
+        // A new consumer also begins after earlier sends.
+        if (start.isEmpty() && hasTaken && !beanCommit.isLinkedClient()) {
+            return takeApplied(timedOut);
+        }
+        TakeAfterSends receive =
+                new TakeAfterSends(this, start.orElseGet(System::nanoTime), () -> takeApplied(timedOut));
+        EngineDelivery taken = receive.inOrder();
+        return taken == null && start.isPresent() ? receive.afterWaiting() : taken;
+    }
+
+    private @Nullable EngineDelivery takeApplied(BooleanSupplier timedOut) {
+        hasTaken = true;
         beanCommit.taking();
-        if (timedOut instanceof Poll) {
+        if (Receive.isPoll(timedOut)) {
             dispatcher.endFailurePause(flow);
         }
         OutageRule rule = flow.outageRule();

@@ -245,6 +245,11 @@ final class SessionDispatcher {
         }
     }
 
+    /** See {@link DispatchMonitor#hasPriorities}. */
+    boolean hasPriorities() {
+        return monitor.hasPriorities();
+    }
+
     ForbiddenMessages forbidden() {
         return new ForbiddenMessages(monitor);
     }

@@ -472,13 +472,26 @@ public final class LiveEngine implements LiveFeed {
         return new LiveEraser(loop, state, delayed);
     }
 
+    /** Passes the messages that are already applied to their subscribers, on the calling thread. */
+    public void catchUp() {
+        loop.call(() -> true);
+    }
+
     public LiveStatistics statistics() {
         return gauges.toStatistics(counters, context.store());
     }
 
-    /** Opens a best-effort subscriber. {@code check} throws if the client may not subscribe to a filter. */
-    public Tap openTap(Runnable onReady, ClientCounters client, Consumer<TopicFilter> check) {
+    /**
+     * Opens a best-effort subscriber. {@code check} throws if the client may not subscribe to a filter.
+     *
+     * @param awaitSends waits for the sends that must precede a subscription to the filters
+     */
+    public Tap openTap(
+            Runnable onReady,
+            ClientCounters client,
+            Consumer<TopicFilter> check,
+            Consumer<List<TopicFilter>> awaitSends) {
         requireServed();
-        return new Tap(host, onReady, client, check, context.memory());
+        return new Tap(host, onReady, client, check, awaitSends, context.memory());
     }
 }

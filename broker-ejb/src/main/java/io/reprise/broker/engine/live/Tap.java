@@ -35,6 +35,7 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     private final Runnable onReady;
     private final ClientCounters client;
     private final Consumer<TopicFilter> check;
+    private final Consumer<List<TopicFilter>> awaitSends;
     private final BufferMemoryUsage charge;
     private final TapBuffer buffer;
 
@@ -48,12 +49,19 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
     private @Nullable BrokerException endCause;
     private boolean closed;
 
-    Tap(StreamHost host, Runnable onReady, ClientCounters client, Consumer<TopicFilter> check, MemoryBudget memory) {
+    Tap(
+            StreamHost host,
+            Runnable onReady,
+            ClientCounters client,
+            Consumer<TopicFilter> check,
+            Consumer<List<TopicFilter>> awaitSends,
+            MemoryBudget memory) {
 
         this.host = host;
         this.onReady = onReady;
         this.client = client;
         this.check = check;
+        this.awaitSends = awaitSends;
         this.charge = new BufferMemoryUsage(memory.open(MemoryUse.LIVE, this));
         this.buffer = new TapBuffer(charge, this::countLost);
         client.subscribed();
@@ -71,6 +79,10 @@ public final class Tap extends Subscriber implements LiveTap, Revocable, MemoryH
                 Stream.concat(all.stream(), directOnly.stream()).distinct().toList();
         combinedFilters.forEach(check);
         snapshots.forEach(check);
+        Set<TopicFilter> current = Set.copyOf(filters);
+        awaitSends.accept(
+                Stream.concat(snapshots.stream(), combinedFilters.stream().filter(filter -> !current.contains(filter)))
+                        .toList());
         Set<TopicFilter> guaranteed = Set.copyOf(all);
         // One step, so that no message falls between the retained messages and the new filters.
         return host.loop().call(() -> {

@@ -28,11 +28,13 @@ public final class EngineTraffic implements VpnTraffic {
 
     @Override
     public Map<Statistic, Long> ofVpn() {
+        core.sends().awaitForStatistics();
         return core.dispatch().traffic().sinceCleared(vpnTotals());
     }
 
     @Override
     public void clearVpn() {
+        core.sends().awaitForStatistics();
         core.dispatch().traffic().clear(vpnTotals());
     }
 
@@ -40,6 +42,7 @@ public final class EngineTraffic implements VpnTraffic {
     public Map<Statistic, Long> ofEndpoint(EndpointKind kind, String name) {
         EndpointConfig endpoint = core.endpoint(kind, name);
         EndpointDispatch dispatch = core.dispatchOf(endpoint);
+        core.sends().awaitForStatistics(endpoint.id());
         Map<Statistic, Long> values = dispatch.traffic().sinceCleared(totals(dispatch));
         values.remove(Statistic.OLDEST_SPOOLED_TIME);
         oldestMillis(endpoint, dispatch).ifPresent(millis -> values.put(Statistic.OLDEST_SPOOLED_TIME, millis / 1_000));
@@ -49,6 +52,7 @@ public final class EngineTraffic implements VpnTraffic {
     @Override
     public void clearEndpoint(EndpointKind kind, String name) {
         EndpointDispatch dispatch = core.dispatchOf(core.endpoint(kind, name));
+        core.sends().awaitForStatistics(dispatch.config().id());
         dispatch.traffic().clear(totals(dispatch));
     }
 

@@ -283,6 +283,7 @@ public record EngineMessages(CallScope scope, EndpointKind kind, String name) im
         EndpointConfig endpoint = scope.require(kind, name, Permission.CONSUME);
         EndpointDispatch dispatch = core.dispatchOf(endpoint);
         core.awaitLoaded(endpoint.id());
+        core.awaitSends();
         return translatingReadFailures(() -> work.apply(new MessageActions(core, endpoint, dispatch, range)));
     }
 

@@ -25,6 +25,7 @@ import io.reprise.broker.model.replay.LoggedMessage;
 import io.reprise.broker.model.replay.ReplayLogStatus;
 import io.reprise.broker.model.search.MessageSearch;
 import io.reprise.broker.model.search.SearchProgress;
+import io.reprise.broker.model.spi.ReadStart;
 import io.reprise.broker.model.spi.ReplayLogSpi;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -58,9 +59,15 @@ record EngineReplayLog(CallScope scope) implements ReplayLogSpi {
         return new LogAccess(core, epoch.originBits(), config, new LogReader(core.store(), core.entries()));
     }
 
+    private LogAccess accessAfterSends() {
+        scope.core().sends().awaitAll();
+        return access();
+    }
+
     @Override
     public ReplayLogStatus status() {
         LogAccess access = access();
+        access.core().sends().awaitForStatistics();
         ReplayLogSummary stats = access.core().summary().replayLog();
         long nowMillis = access.core().clock().millis();
         CommitCounters counters = scope.vpn().counters();
@@ -85,20 +92,24 @@ record EngineReplayLog(CallScope scope) implements ReplayLogSpi {
 
     @Override
     public List<LoggedMessage> after(long msgId, int limit) {
-        LogAccess access = access();
+        LogAccess access = accessAfterSends();
         long throughMsgId = access.core().summary().lastMsgId();
         return page(access, msgId, limit, (from, wanted) -> access.reader().after(from, throughMsgId, wanted));
     }
 
     @Override
     public List<LoggedMessage> before(long msgId, int limit) {
-        LogAccess access = access();
+        LogAccess access = accessAfterSends();
         return page(access, msgId, limit, access.reader()::before);
     }
 
     @Override
     public LoggedMatches search(MessageSearch request, boolean descending) {
-        VpnCore core = access().core();
+        return ReadStart.asOneRead(() -> searchPages(request, descending));
+    }
+
+    private LoggedMatches searchPages(MessageSearch request, boolean descending) {
+        VpnCore core = accessAfterSends().core();
         TimedSearch search = new TimedSearch(request, core.reader(), core.clock());
         List<LoggedMessage> found = new ArrayList<>();
         SearchProgress progress = translatingReadFailures(() -> search.run(
@@ -148,7 +159,7 @@ record EngineReplayLog(CallScope scope) implements ReplayLogSpi {
 
     @Override
     public long beforeTime(Instant time) {
-        LogAccess access = access();
+        LogAccess access = accessAfterSends();
         long first = access.reader().firstMsgIdAtOrAfter(time.toEpochMilli());
         return first == 0 ? access.core().summary().lastMsgId() : first - 1;
     }
@@ -195,7 +206,8 @@ record EngineReplayLog(CallScope scope) implements ReplayLogSpi {
 
     @Override
     public List<String> restorePointsNeeding(long throughMsgId) {
-        long lastMsgId = Math.min(throughMsgId, access().core().summary().lastMsgId());
+        long lastMsgId =
+                Math.min(throughMsgId, accessAfterSends().core().summary().lastMsgId());
         return translatingReadFailures(
                 () -> scope.epoch().state(RestorePointCatalog.class).brokenByTrim(lastMsgId));
     }
@@ -210,6 +222,7 @@ record EngineReplayLog(CallScope scope) implements ReplayLogSpi {
 
     /** Removes the oldest messages, and returns their number. The commit thread runs {@code selectCut} to choose them. */
     private static long trim(VpnCore core, Function<LoggedIndex, Cut> selectCut) {
+        core.awaitSends();
         // Reads the part of the index that the commit thread will need.
         Cut unused = selectCut.apply(core.entries().logged());
         AtomicLong trimmed = new AtomicLong();

@@ -139,6 +139,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
     /** The hold keeps the oldest messages from the choice of the range until it has been described. */
     private Optional<ReplayRange> start(
             ReplayAccess replayAccess, EndpointConfig endpoint, String replayId, ReplayRequest request) {
+        replayAccess.core().awaitSends();
         return replayAccess
                 .core()
                 .replayLogQuota()
@@ -218,6 +219,7 @@ public class ReplayService extends Feature<Replay> implements Replay {
 
     private static ReplayPreview preview(ReplayAccess replayAccess, EndpointConfig endpoint, ReplayRequest request) {
         VpnCore core = replayAccess.core();
+        core.awaitSends();
         ReplayLogConfig config = core.directory().replayLog();
         ReplayPlan plan = replayAccess.locator().locate(config, endpoint, "", request, replayAccess.byClient());
         ReplayPreviewer previewer =

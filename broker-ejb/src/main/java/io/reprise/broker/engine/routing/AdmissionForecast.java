@@ -39,10 +39,14 @@ final class AdmissionForecast {
      * The room that a unit may take once it is applied.
      *
      * @param admissibleAtVersion the version of the configuration with which the unit is plainly admissible; empty if its sender must wait
+     * @param endpointIds the endpoints that match a non-persistent send now
      */
-    record Claim(long bytes, OptionalLong admissibleAtVersion) {}
+    @SuppressWarnings("ArrayRecordComponent")
+    record Claim(long bytes, OptionalLong admissibleAtVersion, long[] endpointIds) {}
 
-    private static final Claim NOTHING = new Claim(0, OptionalLong.empty());
+    private static final long[] NO_ENDPOINTS = {};
+
+    private static final Claim NOTHING = new Claim(0, OptionalLong.empty(), NO_ENDPOINTS);
 
     AdmissionForecast(VpnCore core) {
         this.core = core;
@@ -62,7 +66,7 @@ final class AdmissionForecast {
             bytes += bytesOf(message);
         }
         claimedBytes.addAndGet(bytes);
-        return new Claim(bytes, OptionalLong.empty());
+        return new Claim(bytes, OptionalLong.empty(), NO_ENDPOINTS);
     }
 
     void release(Claim claim) {
@@ -85,7 +89,7 @@ final class AdmissionForecast {
                 && fitsVpn(addedBytes)
                 && fitsReplayLog(addedBytes)
                 && LongStream.of(targets).allMatch(target -> fitsEndpoint(target, encoded, addedBytes));
-        return new Claim(bytes, admissible ? version : OptionalLong.empty());
+        return new Claim(bytes, admissible ? version : OptionalLong.empty(), targets == null ? NO_ENDPOINTS : targets);
     }
 
     private static long bytesOf(EncodedMessage message) {

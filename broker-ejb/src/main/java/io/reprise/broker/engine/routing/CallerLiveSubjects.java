@@ -15,6 +15,7 @@ import io.reprise.broker.model.live.MirrorSubscription;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.SpecialProperties;
 import io.reprise.broker.model.spi.LiveSpi;
+import io.reprise.broker.model.spi.ReadStart;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.List;
@@ -47,6 +48,7 @@ record CallerLiveSubjects(CallScope scope, ClientCounters client) implements Liv
     private <S> S open(List<TopicFilter> filters, Supplier<S> subscribe, Consumer<S> close) {
         Runnable check = () -> filters.forEach(filter -> scope.access().requireSubscribe(scope.directory(), filter));
         check.run();
+        awaitSends(filters);
         S subscription = subscribe.get();
         try {
             if (subscription instanceof Revocable revocable) {
@@ -59,6 +61,13 @@ record CallerLiveSubjects(CallScope scope, ClientCounters client) implements Liv
         }
     }
 
+    /** A subscription begins after the sends that have returned, so that they are in its snapshots and its history. */
+    private void awaitSends(List<TopicFilter> filters) {
+        scope.core()
+                .sends()
+                .awaitTopics(System.nanoTime(), topic -> filters.stream().anyMatch(filter -> filter.matches(topic)));
+    }
+
     @Override
     public LiveTap openTap(String clientName, Runnable onReady) {
         Tap tap = scope.epoch()
@@ -66,7 +75,8 @@ record CallerLiveSubjects(CallScope scope, ClientCounters client) implements Liv
                 .openTap(
                         onReady,
                         scope.statistics(clientName),
-                        filter -> scope.access().requireSubscribe(scope.directory(), filter));
+                        filter -> scope.access().requireSubscribe(scope.directory(), filter),
+                        this::awaitSends);
         try {
             scope.watch(tap, tap::checkAccess);
             return tap;
@@ -86,18 +96,27 @@ record CallerLiveSubjects(CallScope scope, ClientCounters client) implements Liv
     @Override
     public Optional<LiveMessage> snapshot(TopicName subject) {
         scope.access().requireRead(scope.directory(), subject);
+        scope.core().sends().awaitTopics(ReadStart.nanos(), subject::equals);
         return scope.epoch().live().snapshot(subject);
     }
 
     @Override
     public boolean deleteSnapshot(TopicName subject) {
         scope.access().requirePublish(scope.directory(), subject);
+        scope.core().awaitSends();
         return scope.epoch().live().deleteSnapshot(subject);
     }
 
     @Override
     public LiveStatistics statistics() {
         VpnEpoch epoch = scope.vpn().epochOrNull();
-        return epoch == null ? LiveStatistics.NONE : epoch.live().statistics();
+        if (epoch == null) {
+            return LiveStatistics.NONE;
+        }
+        if (!epoch.core().sends().isEmpty()) {
+            epoch.core().sends().awaitForStatistics();
+            epoch.live().catchUp();
+        }
+        return epoch.live().statistics();
     }
 }

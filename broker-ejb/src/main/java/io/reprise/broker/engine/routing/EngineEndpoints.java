@@ -166,6 +166,7 @@ record EngineEndpoints(CallScope scope) implements EndpointsSpi {
         VpnCore core = scope.core();
         EndpointConfig endpoint = scope.requirePermissionOnly(kind, name, Permission.READ_ONLY);
         EndpointDispatch dispatch = core.dispatchOf(endpoint);
+        core.sends().awaitForStatistics(endpoint.id());
         return core.dispatch().betweenEntries(() -> statistics(dispatch, core.holdings(endpoint)));
     }
 
@@ -173,6 +174,7 @@ record EngineEndpoints(CallScope scope) implements EndpointsSpi {
     public EndpointHealth endpointHealth(EndpointKind kind, String name) {
         VpnEpoch epoch = scope.epoch();
         EndpointConfig endpoint = scope.requirePermissionOnly(kind, name, Permission.READ_ONLY);
+        epoch.core().sends().awaitForStatistics(endpoint.id());
         return ConditionCheck.of(epoch, epoch.core().dispatchOf(endpoint));
     }
 

@@ -35,6 +35,7 @@ import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.spi.memory.MessageMemory;
+import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.List;
 import java.util.Objects;
@@ -399,6 +400,15 @@ public final class EngineVpn implements VpnSpi {
     @Override
     public LiveSubjects live() {
         return new CallerLiveSubjects(scope, client);
+    }
+
+    @Override
+    public void awaitSends(TopicFilter topics, long startNanos) {
+        VpnEpoch epoch = scope.vpn().epochOrNull();
+        if (epoch != null) {
+            epoch.core().sends().awaitTopics(startNanos, topics::matches);
+            epoch.live().catchUp();
+        }
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.routing;
 import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.UnappliedSends;
 import io.reprise.broker.engine.live.LiveStore;
 import io.reprise.broker.engine.redelivery.RollbackDelays;
 import io.reprise.broker.engine.slot.SlotLeases;
@@ -89,7 +90,11 @@ public final class Publishing {
             undecided.remove(work.messages());
             forecast.release(claim);
         };
-        UnitOperation operation = new UnitOperation(work, unit, onDecided, acceptor, core.timeoutMillis());
+        UnappliedSends.Send send =
+                unit.isAnsweredAtAdmission() && !work.messages().isEmpty()
+                        ? core.sends().add(work.messages().get(0).message(), claim.endpointIds())
+                        : null;
+        UnitOperation operation = new UnitOperation(work, unit, send, onDecided, acceptor, core.timeoutMillis());
         OptionalLong version = claim.admissibleAtVersion();
         if (version.isPresent() && core.intake().offerAnswered(operation, version.getAsLong())) {
             work.settled(ADMITTED);

@@ -219,7 +219,7 @@ public final class TemporaryEndpoints implements BackgroundTask {
 
     /** A subscription is never just hidden: its name can be used again, and its rows hold a topic and a selector. */
     private void removeOwner(Owner owner) {
-        if (owner.kind != EndpointKind.QUEUE || !core.callOnCommitter(state -> hideIfEmpty(state, owner.name))) {
+        if (owner.kind != EndpointKind.QUEUE || !core.rerouteOnCommitter(state -> hideIfEmpty(state, owner.name))) {
             core.configure(state -> planRelease(state, owner)).await().orThrow();
         }
     }

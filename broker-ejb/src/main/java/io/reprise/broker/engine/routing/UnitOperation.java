@@ -6,6 +6,7 @@ import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.Outcomes;
 import io.reprise.broker.engine.commit.RoutingDecision;
 import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.deliver.UnappliedSends;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.Removal;
@@ -29,16 +30,27 @@ final class UnitOperation extends Operation {
     private final boolean answeredAtAdmission;
     private final boolean deferrable;
     private final Runnable onDecided;
+    private final UnappliedSends.@Nullable Send send;
     private boolean isDecided;
     private int admittedMessages;
 
-    /** @param onDecided runs once, when the unit has been applied or has failed */
-    UnitOperation(EncodedUnit work, WorkUnit unit, Runnable onDecided, PublishAcceptor acceptor, long timeoutMillis) {
+    /**
+     * @param send null unless the unit is a non-persistent send
+     * @param onDecided runs once, when the unit has been applied or has failed
+     */
+    UnitOperation(
+            EncodedUnit work,
+            WorkUnit unit,
+            UnappliedSends.@Nullable Send send,
+            Runnable onDecided,
+            PublishAcceptor acceptor,
+            long timeoutMillis) {
 
         super(timeoutMillis);
         this.acceptor = acceptor;
         this.work = work;
         this.onDecided = onDecided;
+        this.send = send;
         this.answeredAtAdmission = unit.isAnsweredAtAdmission();
         this.deferrable = unit.isUnawaited()
                 && work.messages().isEmpty()
@@ -132,6 +144,9 @@ final class UnitOperation extends Operation {
         if (!isDecided) {
             isDecided = true;
             onDecided.run();
+            if (send != null) {
+                send.finish();
+            }
         }
     }
 
@@ -154,6 +169,9 @@ final class UnitOperation extends Operation {
                 MessageSlot slot = acceptor.place(acceptor.buildSlot(accepted, draft), draft);
                 firstMsgId = firstMsgId == 0 ? slot.msgId() : firstMsgId;
                 stored++;
+                if (send != null && !isAnsweredEarly()) {
+                    send.admitted(slot.placements());
+                }
                 draft.history().sent(slot.msgId(), accepted, work.publisher());
                 draft.subjects().applyDeletion(accepted.message().message(), draft);
                 if (accepted.publisher() != null) {

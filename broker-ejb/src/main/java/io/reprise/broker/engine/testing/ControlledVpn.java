@@ -17,6 +17,7 @@ import io.reprise.broker.model.spi.BodyStoreSpi;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
+import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
@@ -201,6 +202,11 @@ record ControlledVpn(VpnSpi vpn, CallScope scope, ControlledClock clock, Faults 
     @Override
     public Predicate<Message> selector(String selector) {
         return vpn.selector(selector);
+    }
+
+    @Override
+    public void awaitSends(TopicFilter topics, long startNanos) {
+        vpn.awaitSends(topics, startNanos);
     }
 
     @Override

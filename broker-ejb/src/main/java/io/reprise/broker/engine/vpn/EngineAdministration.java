@@ -50,6 +50,7 @@ import io.reprise.broker.model.management.VpnView;
 import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.model.session.SessionRecords;
 import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.ReadStart;
 import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.spi.declaration.Declarations;
 import io.reprise.broker.model.spi.declaration.Deviation;
@@ -197,11 +198,13 @@ final class EngineAdministration implements AdministrationSpi {
 
     @Override
     public List<SnapshotView> snapshots(String afterSubject, int limit) {
+        core().sends().awaitTopics(ReadStart.nanos(), topic -> true);
         return supervisor.epoch().live().snapshots(afterSubject, limit);
     }
 
     @Override
     public Optional<SnapshotView> snapshot(String subject) {
+        core().sends().awaitTopics(ReadStart.nanos(), topic -> topic.text().equals(subject));
         return supervisor.epoch().live().snapshotView(subject);
     }
 
@@ -242,7 +245,9 @@ final class EngineAdministration implements AdministrationSpi {
     public VpnStatistics statistics() {
         OwnedVpn ownedVpn = supervisor.epochOrNull();
         CommitCounters counters = supervisor.counters();
-
+        if (ownedVpn != null) {
+            ownedVpn.core().sends().awaitForStatistics();
+        }
         VpnSummary summary = ownedVpn == null
                 ? VpnSummary.of(new VpnState())
                 : ownedVpn.core().summary();
@@ -325,12 +330,14 @@ final class EngineAdministration implements AdministrationSpi {
 
     @Override
     public List<RouteView> testRoute(TopicName topic) {
+        core().sends().awaitForStatistics();
         return RouteTester.test(core(), topic);
     }
 
     @Override
     public Retention retention() {
         VpnCore core = core();
+        core.sends().awaitForStatistics();
         return new Retention(new OldestMessageFinder(core).find(), LogReaches.of(core));
     }
 }

@@ -4,6 +4,7 @@ import io.reprise.broker.engine.metrics.EndpointSeries;
 import io.reprise.broker.engine.metrics.EngineMetrics;
 import io.reprise.broker.engine.metrics.EngineMetrics.Source;
 import io.reprise.broker.engine.retention.OldestMessageFinder;
+import io.reprise.broker.model.spi.ReadStart;
 import io.reprise.broker.model.spi.management.Activations;
 import io.reprise.broker.model.spi.management.PushCountersRegistry;
 import io.reprise.broker.model.spi.management.TimedActivation;
@@ -45,7 +46,8 @@ record MetricSources(EngineBroker broker, VpnRegistry vpns) {
     }
 
     private <T> Source<T> wherePresent(Function<VpnSupervisor, Optional<T>> value) {
-        return sink ->
-                vpns.supervisors().forEach(vpn -> value.apply(vpn).ifPresent(found -> sink.accept(vpn.vpn(), found)));
+        return sink -> vpns.supervisors()
+                .forEach(vpn -> ReadStart.withoutWaiting(() -> value.apply(vpn))
+                        .ifPresent(found -> sink.accept(vpn.vpn(), found)));
     }
 }

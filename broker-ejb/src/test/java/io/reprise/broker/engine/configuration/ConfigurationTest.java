@@ -77,7 +77,8 @@ class ConfigurationTest {
                         48 << 20,
                         49 << 20,
                         Duration.ofMillis(11),
-                        Duration.ofMillis(1_200)));
+                        Duration.ofMillis(1_200),
+                        Duration.ofSeconds(2)));
         assertThat(DatabaseOptions.from(configuration))
                 .isEqualTo(new DatabaseOptions(
                         Duration.ZERO, Duration.ofSeconds(4), Duration.ofSeconds(9), Duration.ofSeconds(6)));

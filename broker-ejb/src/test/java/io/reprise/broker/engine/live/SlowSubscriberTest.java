@@ -169,7 +169,7 @@ class SlowSubscriberTest {
     }
 
     private Tap openTap() {
-        return fixture.engine.openTap(() -> {}, ClientCounters.ANONYMOUS, filter -> {});
+        return fixture.engine.openTap(() -> {}, ClientCounters.ANONYMOUS, filter -> {}, filters -> {});
     }
 
     private LiveSubscription subscribeWithBuffer(int messages, LiveStart start) {

@@ -65,7 +65,8 @@ class TapCatchUpTest {
             fixture = new LiveEngineFixture(Inbox.Bounds.DEFAULT, 1 + random.nextInt(6));
             fixture.set(VpnAttributes.MAX_CACHED_MESSAGES, (long) random.nextInt(4));
             fixture.set(VpnAttributes.MAX_SNAPSHOTS, 2L);
-            tap = fixture.engine.openTap(() -> isSignalled = true, ClientCounters.ANONYMOUS, filter -> {});
+            tap = fixture.engine.openTap(
+                    () -> isSignalled = true, ClientCounters.ANONYMOUS, filter -> {}, filters -> {});
         }
 
         void run() {

@@ -63,6 +63,7 @@ interface Deployment extends AutoCloseable {
     static TestSettings settings(TestSettings defaults) {
         return defaults.withMarkAges(Duration.ZERO, Duration.ZERO)
                 .withFailurePauses()
+                .withSendWait(Duration.ofDays(1))
                 .withCacheBytes(500_000)
                 .withMaxPublisherIds(PublisherSteps.MAX_IDS)
                 .withReplayLogWait(Duration.ZERO);

@@ -18,6 +18,7 @@ import io.reprise.broker.model.store.RestorePointRow;
 import io.reprise.broker.model.store.SubscriptionEntity;
 import io.reprise.broker.model.store.Vpn;
 import io.reprise.broker.model.store.VpnObjectEntity;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +53,7 @@ public final class InMemoryVpnStore implements VpnStore {
 
     private final String vpn;
     private final InstantSource clock;
+    private volatile Duration appendLatency = Duration.ZERO;
     private final StoreRows rows;
     private final long epoch;
     private final long openingCommitNo;
@@ -158,6 +161,11 @@ public final class InMemoryVpnStore implements VpnStore {
                     .mapToLong(upload -> upload.content().length)
                     .sum();
         }
+    }
+
+    /** Makes each append take this much longer, as on a slow disk. */
+    public void slowAppends(Duration latency) {
+        appendLatency = latency;
     }
 
     /** Makes the next append return {@code REFUSED}. */
@@ -295,6 +303,10 @@ public final class InMemoryVpnStore implements VpnStore {
         long rowBytes = entry.head().length + (long) entry.bodyBytes();
         if (rowBytes > MAX_ROW_BYTES) {
             throw new AssertionError("row of " + rowBytes + " bytes: to be refused at the intake [LOG.md L3]");
+        }
+        long endNanos = System.nanoTime() + appendLatency.toNanos();
+        while (endNanos - System.nanoTime() > 0) {
+            LockSupport.parkNanos(endNanos - System.nanoTime());
         }
         synchronized (rows) {
             if (!awaitDatabase()) {

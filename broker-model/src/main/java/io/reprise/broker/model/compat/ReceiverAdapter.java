@@ -12,6 +12,7 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.model.spi.consumer.DeliverySettler;
 import io.reprise.broker.model.spi.consumer.WaitPolicy;
+import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,7 @@ public class ReceiverAdapter implements Receiver {
                         ApplicationSession.of(session),
                         executor,
                         new ApplicationHandler(handler),
-                        new WaitPolicy(handler::linger, handler::isOverdue, () -> false)),
+                        new WaitPolicy(handler::linger, handler::isOverdue, () -> false, OptionalLong::empty)),
                 handler);
     }
 

@@ -4,6 +4,7 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.Receive;
 import io.reprise.broker.model.spi.consumer.SynchronousReceiver;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -40,7 +41,8 @@ record SessionAdapter(ConsumerSession session) implements DeliverySession {
 
     @Override
     public @Nullable Delivery takeNow(BooleanSupplier timedOut) {
-        return session.takeNow(timedOut);
+        return session.takeNow(
+                Receive.startOf(timedOut).isPresent() ? timedOut : new Receive(System.nanoTime(), timedOut));
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.consumer.DeliverySettler;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
+import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -81,6 +82,14 @@ public interface VpnSpi extends DeliverySettler {
     NetworkReceivers openRemoteConnection(Executor executor);
 
     LiveSubjects live();
+
+    /**
+     * Waits briefly until live subscribers can poll the non-persistent messages that were sent to some topics before a receive began.
+     * Does nothing while the VPN is unavailable.
+     *
+     * @param startNanos see {@link io.reprise.broker.model.spi.consumer.Receive}
+     */
+    void awaitSends(TopicFilter topics, long startNanos);
 
     /** Returns the store of large bodies, for a {@link BodyUpload}. May wait for the VPN to have an owner. */
     BodyStoreSpi bodies();

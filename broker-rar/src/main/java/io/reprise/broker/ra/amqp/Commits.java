@@ -9,12 +9,17 @@ import io.reprise.broker.ra.wire.Acceptances;
 import io.reprise.broker.ra.wire.WireConnection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Tracks a connection's publishes and settlements until the engine reports their outcomes. */
 final class Commits {
     /** Link credit limits only the number of messages, so reading also pauses above this many bytes. */
     private static final long MAX_UNCONFIRMED_BYTES = 1 << 20;
+
+    private static final long SEND_WAIT_SECONDS = 2;
 
     private final WireConnection wire;
     private final FrameReader reader;
@@ -22,6 +27,9 @@ final class Commits {
     private final Acceptances acceptances;
     private int pending;
     private long pendingBytes;
+
+    /** The latest non-persistent send, until it has an outcome. */
+    private @Nullable PendingOutcome unansweredSend;
 
     Commits(WireConnection wire, FrameReader reader, DeliverySettler settler) {
         this.wire = wire;
@@ -59,6 +67,9 @@ final class Commits {
         addBytes(bytes);
         commit.whenSettled(wire::execute, outcome -> {
             addBytes(-bytes);
+            if (unansweredSend == commit) {
+                unansweredSend = null;
+            }
             try {
                 report(outcome, then);
             } finally {
@@ -90,6 +101,26 @@ final class Commits {
         } else if (wasFull && !full) {
             reader.resume();
         }
+    }
+
+    /** Notes a non-persistent send. Its client does not wait for the outcome, and may poll for the message at once. */
+    void sentWithoutWaiting(PendingOutcome send) {
+        unansweredSend = send;
+    }
+
+    /** Runs an action once the engine has answered the non-persistent sends so far, or after a short time. Reading goes on. */
+    void afterUnawaitedSends(Runnable action) {
+        PendingOutcome send = unansweredSend;
+        if (send == null) {
+            action.run();
+            return;
+        }
+        Future<?> limit = wire.channel().eventLoop().schedule(action, SEND_WAIT_SECONDS, TimeUnit.SECONDS);
+        send.whenSettled(wire::execute, outcome -> {
+            if (limit.cancel(false)) {
+                action.run();
+            }
+        });
     }
 
     /** Runs an action when every tracked outcome is known, and reads no frames until then. */

@@ -93,7 +93,9 @@ final class ConsumerLink extends OutgoingLink implements ConsumerHandler {
 
     @Override
     void drain() {
-        receiver().drain(unusedCredit -> wire.execute(() -> drained(unusedCredit)));
+        connection
+                .commits()
+                .afterUnawaitedSends(() -> receiver().drain(unusedCredit -> wire.execute(() -> drained(unusedCredit))));
     }
 
     @Override

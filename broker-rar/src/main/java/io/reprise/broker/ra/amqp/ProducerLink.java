@@ -2,6 +2,7 @@ package io.reprise.broker.ra.amqp;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
@@ -91,6 +92,9 @@ final class ProducerLink extends IncomingLink {
         PendingOutcome commit = message.deliveryMode().isGuaranteed()
                 ? connection.publisher().submit(WorkUnit.sending(message))
                 : connection.publisher().publishDirect(message);
+        if (message.deliveryMode() == DeliveryMode.NON_PERSISTENT) {
+            connection.commits().sentWithoutWaiting(commit);
+        }
         connection.commits().track(commit, bytes, outcome -> {
             wire.release(bytes);
             if (outcome instanceof CommitOutcome.Rejected rejected) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class LiveFlow implements ConsumerFlow {
     private final InstantSource clock;
     private final LiveSource source;
+    private final LongConsumer awaitSends;
     private final FailedChanges failedChanges;
     /** Lets one thread poll at a time, and guards the source and the released deliveries. */
     private final Object pollLock = new Object();
@@ -40,7 +42,12 @@ public final class LiveFlow implements ConsumerFlow {
     private boolean closed;
     private String endReason = "";
 
-    private LiveFlow(Function<Runnable, LiveSource> subscribe, FailedChanges failedChanges, InstantSource clock) {
+    private LiveFlow(
+            Function<Runnable, LiveSource> subscribe,
+            LongConsumer awaitSends,
+            FailedChanges failedChanges,
+            InstantSource clock) {
+        this.awaitSends = awaitSends;
         this.failedChanges = failedChanges;
         this.clock = clock;
         this.source = subscribe.apply(this::signal);
@@ -76,6 +83,7 @@ public final class LiveFlow implements ConsumerFlow {
                             ? new MirrorSource(subscriber, spec, clock)
                             : new MessageSource(subscriber, spec, selector);
                 },
+                startNanos -> vpn.awaitSends(topic, startNanos),
                 resumePosition.failedChanges,
                 clock);
     }
@@ -134,6 +142,13 @@ public final class LiveFlow implements ConsumerFlow {
                 }
             }
             return next;
+        }
+    }
+
+    /** See {@link VpnSpi#awaitSends}. */
+    void awaitSends(long startNanos) {
+        if (!isFinished()) {
+            awaitSends.accept(startNanos);
         }
     }
 

@@ -3,8 +3,10 @@ package io.reprise.broker.ra.live;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.Receive;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -17,12 +19,26 @@ final class LiveSession implements ConsumerSession {
     /** Only the latest delivery can be found by its token, to pass it on or release it. Earlier ones count as consumed. */
     private volatile @Nullable Delivery latest;
 
+    /** A bean waits in {@link #take} only to keep its thread. */
+    private boolean isBean;
+
     LiveSession(LiveFlow flow) {
         this.flow = flow;
     }
 
     @Override
     public @Nullable Delivery takeNow(BooleanSupplier timedOut) {
+        OptionalLong start = Receive.startOf(timedOut);
+        Delivery taken = takeNext();
+        return taken == null && start.isPresent() ? takeAfterSends(start.getAsLong()) : taken;
+    }
+
+    private @Nullable Delivery takeAfterSends(long startNanos) {
+        flow.awaitSends(startNanos);
+        return takeNext();
+    }
+
+    private @Nullable Delivery takeNext() {
         lastSignalCount = flow.signalCount();
         Delivery taken = flow.take();
         if (taken != null) {
@@ -33,15 +49,16 @@ final class LiveSession implements ConsumerSession {
 
     @Override
     public @Nullable Delivery take(Duration timeout) {
-        long deadlineNanos = System.nanoTime() + timeout.toNanos();
+        long startNanos = System.nanoTime();
+        long deadlineNanos = startNanos + timeout.toNanos();
         while (true) {
-            Delivery delivery = takeNow(NO_TIME_OUT);
+            Delivery delivery = takeNext();
             long leftNanos = deadlineNanos - System.nanoTime();
-            if (delivery != null
-                    || leftNanos <= 0
-                    || flow.isFinished()
-                    || Thread.currentThread().isInterrupted()) {
+            if (delivery != null || flow.isFinished() || Thread.currentThread().isInterrupted()) {
                 return delivery;
+            }
+            if (leftNanos <= 0) {
+                return isBean ? null : takeAfterSends(startNanos);
             }
             flow.await(lastSignalCount, Duration.ofNanos(leftNanos));
         }
@@ -64,6 +81,7 @@ final class LiveSession implements ConsumerSession {
 
     @Override
     public boolean requestReadAhead() {
+        isBean = true;
         return false;
     }
 

@@ -30,6 +30,7 @@ import jakarta.jms.Session;
 import jakarta.jms.TemporaryQueue;
 import jakarta.jms.TemporaryTopic;
 import jakarta.jms.TextMessage;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Enumeration;
 import java.util.List;
@@ -46,6 +47,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class CoreDeliveryTest extends CoreFixture {
     private static final int PRE_ACKNOWLEDGE = 100;
     private static final int INDIVIDUAL_ACKNOWLEDGE = 101;
+
+    @Test
+    void aPollGetsWhatAnApplicationHasJustSentAsNonPersistent() {
+        JMSConsumer consumer = context().createConsumer(orders);
+        JMSContext sender = local();
+        broker.store("default").slowAppends(Duration.ofMillis(20));
+
+        sender.createProducer().setDeliveryMode(DeliveryMode.NON_PERSISTENT).send(sender.createQueue("orders"), "m");
+
+        assertThat(consumer.receiveBodyNoWait(String.class)).isEqualTo("m");
+    }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, PRE_ACKNOWLEDGE, INDIVIDUAL_ACKNOWLEDGE})

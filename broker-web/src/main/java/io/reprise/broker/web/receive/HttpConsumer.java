@@ -54,6 +54,9 @@ final class HttpConsumer implements ConsumerHandler {
     /** The messages collected for the first waiting receive. Confined to the receiver's callbacks. */
     private final ResponseBatch batch = new ResponseBatch();
 
+    /** When the newest receive arrived. */
+    private volatile long receiveStartNanos;
+
     private boolean flowEnded;
     private long lastCalledMillis;
     private int activeCalls;
@@ -82,7 +85,7 @@ final class HttpConsumer implements ConsumerHandler {
                 flow.openSession(),
                 services.executor(),
                 this,
-                WaitPolicy.until(this::isOverdue, () -> hasPassedDeadline(receive -> true)));
+                WaitPolicy.until(this::isOverdue, () -> hasPassedDeadline(receive -> true), () -> receiveStartNanos));
     }
 
     ConsumerKey key() {
@@ -123,6 +126,7 @@ final class HttpConsumer implements ConsumerHandler {
         unsettled.clearSettled();
         synchronized (this) {
             throwIfEnded();
+            receiveStartNanos = System.nanoTime();
             waiting.add(receive);
         }
         requestDelivery();

@@ -2,6 +2,7 @@ package io.reprise.broker.web.semp;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.spi.ReadStart;
 import io.reprise.broker.web.proxy.PublicAddress;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.request.QueryParameters;
@@ -64,10 +65,12 @@ public final class ListQuery {
 
     /** Responds with the requested page of a collection that has additional parameters. */
     public static Response respond(SempCall call, Set<String> extraParameters, ListingFactory factory) {
-        Problems problems = new Problems();
-        ListQuery query = new ListQuery(call, extraParameters, factory, problems);
-        problems.throwIfAny();
-        return query.page();
+        return ReadStart.asOneRead(() -> {
+            Problems problems = new Problems();
+            ListQuery query = new ListQuery(call, extraParameters, factory, problems);
+            problems.throwIfAny();
+            return query.page();
+        });
     }
 
     private static Columns comparableColumns(Listing listing) {

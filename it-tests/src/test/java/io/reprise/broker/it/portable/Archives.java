@@ -19,6 +19,7 @@ import io.reprise.broker.it.portable.app.OwnFactoryServlet;
 import io.reprise.broker.it.portable.app.ParcelBean;
 import io.reprise.broker.it.portable.app.PatientBean;
 import io.reprise.broker.it.portable.app.PatternStream;
+import io.reprise.broker.it.portable.app.PollServlet;
 import io.reprise.broker.it.portable.app.Received;
 import io.reprise.broker.it.portable.app.ReplyBean;
 import io.reprise.broker.it.portable.app.RequestServlet;
@@ -78,7 +79,7 @@ public final class Archives {
     }
 
     static WebArchive keys() {
-        return war("keys", KeysServlet.class, GroupBean.class);
+        return war("keys", KeysServlet.class, GroupBean.class, PollServlet.class);
     }
 
     static WebArchive spring() {

@@ -35,6 +35,11 @@ interface MessageKeyCases {
     }
 
     @Test
+    default void aPollGetsTheNonPersistentMessagesThatWereJustSent() throws Exception {
+        assertThat(new ApplicationClient("/keys/poll").run("")).hasSize(24).containsOnly("10");
+    }
+
+    @Test
     default void aLastValueReplacesTheWaitingOne() throws Exception {
         assertThat(new ApplicationClient("/keys/keys").run("lastValue")).containsExactly("b1", "plain", "plain", "a3");
     }

@@ -9,6 +9,7 @@ import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.Receive;
 import io.reprise.broker.model.spi.consumer.RemoteSession;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -55,6 +56,9 @@ final class HostedSession {
     /** Whether the consumer goes on waiting after a drain, instead of reporting an empty endpoint to its application. */
     private volatile boolean waits;
 
+    /** When the latest request arrived. */
+    private volatile long creditNanos;
+
     private record Sent(long sequence, long handle, int sizeBytes) {}
 
     /** @param byHandle the link's index of unsettled deliveries, which this keeps up to date */
@@ -70,6 +74,7 @@ final class HostedSession {
     }
 
     synchronized void credit(WireReader frame) {
+        creditNanos = System.nanoTime();
         forgetPrepared();
         long taken = frame.readVarLong();
         confirm(taken);
@@ -171,7 +176,10 @@ final class HostedSession {
         Delivery next;
         try {
             BooleanSupplier revoked = () -> current != generation;
-            next = session.takeNow(draining && !waits ? (ConsumerSession.Poll) revoked::getAsBoolean : revoked);
+            next = session.takeNow(
+                    draining && !waits
+                            ? new Receive(creditNanos, (ConsumerSession.Poll) revoked::getAsBoolean)
+                            : revoked);
         } catch (RuntimeException e) {
             ifCurrent(current, () -> readFailed(e));
             return false;

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.cluster.delivery;
 
+import io.reprise.broker.engine.cluster.SendBarrier;
 import io.reprise.broker.engine.cluster.delivery.SessionInbox.Arrival;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.forwarding.SinceLevel;
@@ -7,6 +8,7 @@ import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.Receive;
 import io.reprise.broker.model.spi.consumer.RemoteSession;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
 import io.reprise.broker.model.spi.memory.MemoryUse;
@@ -15,6 +17,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +62,9 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     private int requested;
 
     private int takenCount;
+    /** The start of the {@link Receive} that got the latest message. Used only by the receiving thread. */
+    private OptionalLong servedReceive = OptionalLong.empty();
+
     private int batchSize;
     private int previousBatchSize;
 
@@ -119,13 +125,36 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         return true;
     }
 
-    /** After a time-out the poll stays open, and its answer wakes the consumer. */
+    /**
+     * The owner makes a {@link Poll} wait for the sends that precede it. Only a receive's first take is sent as one, because a batch would
+     * otherwise go on as long as a sender does. The other takes wait for this node's sends, without the monitor.
+     */
     @Override
-    public synchronized @Nullable Delivery takeNow(BooleanSupplier timedOut) {
+    public @Nullable Delivery takeNow(BooleanSupplier timedOut) {
+        OptionalLong start = remote ? OptionalLong.empty() : Receive.startOf(timedOut);
+        boolean polls = Receive.isPoll(timedOut) && !start.equals(servedReceive);
+        Delivery next = takeNow(timedOut, polls);
+        if (next == null && start.isPresent() && !polls && awaitSends(start.getAsLong())) {
+            next = takeNow(timedOut, false);
+        }
+        if (next != null) {
+            servedReceive = start;
+        }
+        return next;
+    }
+
+    private boolean awaitSends(long startNanos) {
+        return !isEnded()
+                && !Thread.currentThread().isInterrupted()
+                && SendBarrier.of(owner.link()).awaitForRead(startNanos);
+    }
+
+    /** After a time-out the poll stays open, and its answer wakes the consumer. */
+    private synchronized @Nullable Delivery takeNow(BooleanSupplier timedOut, boolean polls) {
         if (remote) {
             return lastNotice == Notice.DRAINED ? null : next();
         }
-        waits = !(timedOut instanceof Poll);
+        waits = !polls;
         while (flow.selective
                 && timedOut != NO_TIME_OUT
                 && !isEnded()
@@ -156,7 +185,17 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     }
 
     @Override
-    public synchronized @Nullable Delivery take(Duration timeout) {
+    public @Nullable Delivery take(Duration timeout) {
+        long startNanos = System.nanoTime();
+        Delivery next = takeWithin(timeout);
+        return next == null && !readsAhead() && awaitSends(startNanos) ? takeWithin(Duration.ofNanos(1)) : next;
+    }
+
+    private synchronized boolean readsAhead() {
+        return prefetchOnAck;
+    }
+
+    private synchronized @Nullable Delivery takeWithin(Duration timeout) {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
         waits = !timeout.isZero();
         if (!prefetchOnAck) {

@@ -12,6 +12,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 record CallChain(List<Step> steps) {
     static final CallChain EMPTY = new CallChain(List.of());
+
+    private static final Set<String> ENDPOINT_STATISTICS = Set.of("endpointStatistics", "endpointHealth", "ofEndpoint");
 
     record Step(Method method, List<@Nullable Object> arguments) {
         @Nullable
@@ -36,6 +39,14 @@ record CallChain(List<Step> steps) {
                 throw new IllegalStateException("Cannot call " + method, e);
             }
         }
+    }
+
+    /**
+     * Whether it reads the statistics of one endpoint. The caller's node waits for its own sends before such a call, because only it knows
+     * when the call is one row of a list; see {@link io.reprise.broker.model.spi.ReadStart}.
+     */
+    boolean readsEndpointStatistics() {
+        return ENDPOINT_STATISTICS.contains(steps.get(steps.size() - 1).method().getName());
     }
 
     CallChain then(Step next) {

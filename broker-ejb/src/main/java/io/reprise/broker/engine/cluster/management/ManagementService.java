@@ -7,6 +7,8 @@ import io.reprise.broker.engine.cluster.Reply;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.ReadStart;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the management calls of other nodes. Each request has a waiting thread at its sender, which bounds their number. */
 public final class ManagementService implements LinkService {
@@ -23,7 +25,10 @@ public final class ManagementService implements LinkService {
             public void requested(WireReader frame, Reply reply) {
                 reply.answerFromWorker(() -> {
                     CallChain chain = CallChain.read(frame);
-                    return chain.encodeResult(chain.run(management), link.formatLevel());
+                    Object result = chain.readsEndpointStatistics()
+                            ? ReadStart.<@Nullable Object>withoutWaiting(() -> chain.run(management))
+                            : chain.run(management);
+                    return chain.encodeResult(result, link.formatLevel());
                 });
             }
         };

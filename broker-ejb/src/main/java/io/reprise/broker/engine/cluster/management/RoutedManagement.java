@@ -3,10 +3,12 @@ package io.reprise.broker.engine.cluster.management;
 import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.Queries;
 import io.reprise.broker.engine.cluster.Routes;
+import io.reprise.broker.engine.cluster.SendBarrier;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.engine.cluster.body.LinkedBodies;
 import io.reprise.broker.model.forwarding.Forwarded;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.ReadStart;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Replay;
 import java.lang.reflect.Method;
@@ -46,14 +48,20 @@ public final class RoutedManagement {
 
     private @Nullable Object call(Method method, CallChain chain) {
         Supplier<@Nullable Object> local = () -> chain.run(new LocalManagement(routes.local(), vpnName));
-        Function<Link, @Nullable Object> remote =
-                link -> withReadableBody(chain.readResult(link.call(ServiceId.MANAGEMENT, chain.encode(link))), link);
+        Function<Link, @Nullable Object> remote = link -> callOwner(chain, link);
         return switch (method.getAnnotation(Forwarded.class).value()) {
             case HANDLE -> handle(method.getReturnType(), chain);
             case STATUS -> Queries.withoutWaiting(routes, vpnName, local, remote);
             case QUERY -> Queries.atOwner(routes, vpnName, local, remote);
             case CHANGE -> routes.call(vpnName, local, remote);
         };
+    }
+
+    private static @Nullable Object callOwner(CallChain chain, Link link) {
+        if (chain.readsEndpointStatistics()) {
+            SendBarrier.of(link).awaitForStatistics(ReadStart.nanos());
+        }
+        return withReadableBody(chain.readResult(link.call(ServiceId.MANAGEMENT, chain.encode(link))), link);
     }
 
     private static @Nullable Object withReadableBody(@Nullable Object result, Link link) {

@@ -102,7 +102,7 @@ public final class ClusterRoutes implements Routes, Membership {
         reports = new OwnerReports(engine, peers);
         List<LinkService> ofPeers = List.of(peers);
         List<LinkService> ofVpns = List.of(
-                new SendService(engine, settings.publishTimeout()),
+                new SendService(engine, settings),
                 new DeliveryService(clock),
                 new ManagementService(),
                 new LiveService(clock),

@@ -2,10 +2,12 @@ package io.reprise.broker.engine.cluster.route;
 
 import io.reprise.broker.engine.cluster.LinkedDelivery;
 import io.reprise.broker.engine.cluster.NotExecutedException;
+import io.reprise.broker.engine.cluster.SendBarrier;
 import io.reprise.broker.engine.cluster.body.LinkedBodies;
 import io.reprise.broker.engine.cluster.delivery.RoutedConnection;
 import io.reprise.broker.engine.cluster.link.Target;
 import io.reprise.broker.engine.cluster.live.RoutedLive;
+import io.reprise.broker.engine.cluster.management.RoutedManagement;
 import io.reprise.broker.engine.cluster.send.SendRequest;
 import io.reprise.broker.engine.cluster.send.SlotExchange;
 import io.reprise.broker.engine.cluster.send.Step;
@@ -27,6 +29,7 @@ import io.reprise.broker.model.spi.BodyUpload;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
+import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.List;
 import java.util.Objects;
@@ -232,6 +235,20 @@ record RoutedVpn(
     @Override
     public NetworkReceivers openRemoteConnection(Executor executor) {
         return new NetworkReceivers(this, new RoutedConnection(), executor);
+    }
+
+    /** The owner answers a read of snapshots only after it has signalled the subscribers of earlier messages. */
+    @Override
+    public void awaitSends(TopicFilter topics, long startNanos) {
+        if (!(vpn.route().target() instanceof Target.Remote owner)) {
+            local.awaitSends(topics, startNanos);
+        } else if (SendBarrier.of(owner.link()).awaitForRead(startNanos)) {
+            try {
+                RoutedManagement.of(routes, name()).administration().snapshot("");
+            } catch (BrokerException ownerHasLeft) {
+                // The subscription has ended with the link.
+            }
+        }
     }
 
     @Override

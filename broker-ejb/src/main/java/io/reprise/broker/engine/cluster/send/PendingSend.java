@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.cluster.send;
 
+import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.LinkedDelivery;
 import io.reprise.broker.engine.cluster.NotExecutedException;
 import io.reprise.broker.engine.cluster.ServiceId;
@@ -42,7 +43,7 @@ final class PendingSend implements PendingOutcomeSpi {
             if (target instanceof Target.Remote owner) {
                 var unused = owner.link()
                         .request(ServiceId.SEND, request.encode(owner.link(), acknowledged))
-                        .thenApply(request::readAnswer)
+                        .thenApply(answer -> noteIfAdmitted(request.readAnswer(answer), owner.link()))
                         .whenComplete((answer, failure) ->
                                 listener.accept(failure == null ? answer : outcomeOf(failure.getCause())));
             } else {
@@ -58,6 +59,13 @@ final class PendingSend implements PendingOutcomeSpi {
         } catch (RuntimeException e) {
             listener.accept(outcomeOf(e));
         }
+    }
+
+    private static CommitOutcome noteIfAdmitted(CommitOutcome outcome, Link link) {
+        if (outcome instanceof CommitOutcome.Admitted) {
+            link.handler(AdmittedSends.class).admitted();
+        }
+        return outcome;
     }
 
     private static @Nullable CommitOutcome outcomeOf(@Nullable Throwable failure) {

@@ -7,12 +7,17 @@ import io.reprise.broker.engine.cluster.LinkService;
 import io.reprise.broker.engine.cluster.NotExecutedException;
 import io.reprise.broker.engine.cluster.OwnedEpoch;
 import io.reprise.broker.engine.cluster.ServiceId;
+import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.model.spi.BrokerSpi;
 import java.time.Duration;
 import java.util.List;
 
 /** Runs other nodes' work units and XA steps at the owner. A request stays queued for at most the timeout. */
-public record SendService(ClusterEngine engine, Duration timeout) implements LinkService {
+public record SendService(ClusterEngine engine, EngineSettings settings) implements LinkService {
+    Duration timeout() {
+        return settings.publishTimeout();
+    }
+
     @Override
     public ServiceId id() {
         return ServiceId.SEND;
@@ -21,6 +26,11 @@ public record SendService(ClusterEngine engine, Duration timeout) implements Lin
     @Override
     public List<? extends Enum<?>> frameTypes(boolean fromOwner) {
         return List.of(Step.values());
+    }
+
+    @Override
+    public LinkHandler atCaller(Link link) {
+        return new AdmittedSends(link, settings);
     }
 
     @Override

@@ -31,11 +31,13 @@ public record EngineRecoveries(CallScope scope) implements Recoveries {
 
     @Override
     public RecoveryPreview preview(RecoveryRequest request) {
+        scope.core().awaitSends();
         return LogReader.translatingReadFailures(() -> new RecoveryPlanner(scope.epoch(), request, access()).preview());
     }
 
     @Override
     public RecoveryStatus begin(RecoveryRequest request) {
+        scope.core().awaitSends();
         return get(LogReader.translatingReadFailures(() -> new RecoverySteps(scope.epoch()).begin(request, access())));
     }
 

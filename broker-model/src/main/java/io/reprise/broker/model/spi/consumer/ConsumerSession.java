@@ -23,7 +23,7 @@ public interface ConsumerSession extends AutoCloseable {
     @Nullable
     Delivery take(Duration timeout);
 
-    /** Returns the next message, if one is available. A selector's search returns null once {@code timedOut} is true; the next call continues it. */
+    /** Returns the next message, if one is available. A selector's search returns null once {@code timedOut} is true; the next call continues it. See also {@link Receive}. */
     @Nullable
     Delivery takeNow(BooleanSupplier timedOut);
 

@@ -12,6 +12,7 @@ import io.reprise.broker.model.work.HandOff;
 import io.reprise.broker.model.work.SerialWork;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -52,6 +53,7 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
     /** The callback of the drain in progress. */
     private volatile @Nullable IntConsumer onDrained;
 
+    private volatile long drainStartNanos;
     private volatile boolean sessionClosed;
 
     /** True while the handler has a delivery. New credit then need not wake the delivery loop, which reads the credit next anyway. */
@@ -129,6 +131,7 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
 
     /** Delivers what is available within the credit, revokes the rest and passes its amount to the callback, which runs like a handler's. */
     public void drain(IntConsumer callback) {
+        drainStartNanos = System.nanoTime();
         onDrained = callback;
         reportCredit();
         work.signal();
@@ -310,7 +313,11 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
         waiting |= !waitPolicy.linger().get().isZero() && session.requestReadAhead();
         SearchLimit limit = new SearchLimit();
         boolean polls = drain || waitPolicy.polling().getAsBoolean();
-        Delivery next = session.takeNow(polls ? (ConsumerSession.Poll) limit::getAsBoolean : limit);
+        BooleanSupplier timedOut = polls ? (ConsumerSession.Poll) limit::getAsBoolean : limit;
+        OptionalLong start = drain
+                ? OptionalLong.of(drainStartNanos)
+                : waitPolicy.receiveStartNanos().get();
+        Delivery next = session.takeNow(start.isPresent() ? new Receive(start.getAsLong(), timedOut) : timedOut);
         waiting |= next == null;
         if (next != null || drain || !isOpen() || isFetching(false)) {
             return next;

@@ -7,6 +7,7 @@ import io.reprise.broker.model.management.Statistic;
 import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.management.VpnTraffic;
 import io.reprise.broker.model.replay.ReplayStatus;
+import io.reprise.broker.model.spi.ReadStart;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.StatisticsAttributes;
 import io.reprise.broker.web.security.Roles;
@@ -54,7 +55,8 @@ public final class MonitorEndpoints extends EngineResource {
         ObjectQuery query = ObjectQuery.read(call.semp(), columns(call.collection()));
         VpnEndpoints vpn = routing.endpoints(call.managementCaller());
         VpnTraffic traffic = broker().administration(call.vpn()).traffic();
-        return query.respond(row(call, vpn, traffic, call.requireEndpoint(vpn))).build();
+        return query.respond(ReadStart.asOneRead(() -> row(call, vpn, traffic, call.requireEndpoint(vpn))))
+                .build();
     }
 
     public static Columns columns(EndpointCollection collection) {

@@ -1,0 +1,85 @@
+package io.reprise.broker.engine.deliver;
+
+import io.reprise.broker.engine.deliver.UnappliedSends.Send;
+import io.reprise.broker.engine.deliver.order.SelectorScan;
+import io.reprise.broker.engine.log.KeyDigest;
+import io.reprise.broker.engine.log.MessageKeys;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.message.Message;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a receive see the {@link UnappliedSends} that began before it. It waits only if it would otherwise get nothing, or a message that
+ * such a send overtakes or replaces. Used by the session's receiving thread.
+ *
+ * @param startNanos when the receive began
+ * @param take takes from what has been applied
+ */
+record TakeAfterSends(EngineSession session, long startNanos, Supplier<@Nullable EngineDelivery> take) {
+    /** Takes the message that would be next if the sends were applied, or null if there is none without them. */
+    @Nullable
+    EngineDelivery inOrder() {
+        EndpointSettings settings = session.dispatch().config().settings();
+        // The sends are listed first, because one may be applied between the take and the comparison.
+        List<Send> earlier = mayReorder(settings) ? earlierSends() : List.of();
+        EngineDelivery taken = take.get();
+        if (taken == null || earlier.isEmpty()) {
+            return taken;
+        }
+        List<Send> preceding = earlier.stream()
+                .filter(send -> precedes(send.message(), taken.message(), settings))
+                .toList();
+        if (preceding.isEmpty()) {
+            return taken;
+        }
+        taken.release();
+        preceding.forEach(Send::await);
+        return take.get();
+    }
+
+    /** Waits for one send after the other, until there is a message. Call it after a take has found none. */
+    @Nullable
+    EngineDelivery afterWaiting() {
+        for (Send send : earlierSends()) {
+            if (session.isEnded()) {
+                return null;
+            }
+            EngineDelivery taken = isWanted(send.message()) && send.await() ? inOrder() : null;
+            if (taken != null) {
+                return taken;
+            }
+        }
+        // A send that was applied just after the first take is no longer listed.
+        return inOrder();
+    }
+
+    private List<Send> earlierSends() {
+        long endpointId = session.dispatch().config().id();
+        return session.context().sends().before(startNanos, send -> send.goesTo(endpointId));
+    }
+
+    private boolean mayReorder(EndpointSettings settings) {
+        return settings.isLastValueQueue()
+                || !settings.lastValueKey().isEmpty()
+                || (settings.respectMsgPriorityEnabled()
+                        && (session.context().sends().hasPriorities()
+                                || session.dispatch().sessionDispatcher().hasPriorities()));
+    }
+
+    private boolean precedes(Message sent, Message taken, EndpointSettings settings) {
+        if (settings.isLastValueQueue()
+                || (settings.respectMsgPriorityEnabled() && sent.priority() > taken.priority() && isWanted(sent))) {
+            return true;
+        }
+        KeyDigest key = MessageKeys.lastValue(sent, settings.lastValueKey());
+        return key != null && key.equals(MessageKeys.lastValue(taken, settings.lastValueKey()));
+    }
+
+    private boolean isWanted(Message sent) {
+        SelectorScan scan = session.flow().scan();
+        return sent.deliveryTimeMillis() <= session.context().clock().millis()
+                && (scan == null || scan.selector().matches(sent, 1));
+    }
+}

@@ -1,0 +1,490 @@
+package io.reprise.broker.engine.routing;
+
+import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.fixture.InMemoryBroker;
+import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.fixture.Latches;
+import io.reprise.broker.engine.fixture.LogLines;
+import io.reprise.broker.engine.fixture.ReplayLogs;
+import io.reprise.broker.engine.fixture.ScriptedStore;
+import io.reprise.broker.engine.store.InMemoryVpnStore;
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.delivery.TemporaryEndpoint;
+import io.reprise.broker.model.delivery.TemporaryRequest;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.endpoint.Prefetch;
+import io.reprise.broker.model.endpoint.RedeliveryOverride;
+import io.reprise.broker.model.erasure.ErasureCriteria;
+import io.reprise.broker.model.erasure.Erasures;
+import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.live.LiveEvent;
+import io.reprise.broker.model.live.LiveRequest;
+import io.reprise.broker.model.live.LiveStart;
+import io.reprise.broker.model.live.LiveSubscription;
+import io.reprise.broker.model.live.LiveTap;
+import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.management.Statistic;
+import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.message.DeliveryMode;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageBuilder;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ReplayLog;
+import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.replay.RestorePointRequest;
+import io.reprise.broker.model.search.MessageSearch;
+import io.reprise.broker.model.spi.ReadStart;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.MessageVpn;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Whatever begins after a non-persistent send has returned sees its message [LOG.md L5]. */
+class SendVisibilityTest {
+    private static final Duration SLOW_DISK = Duration.ofMillis(20);
+    private static final Duration NO_LIMIT = Duration.ofDays(1);
+    private static final Caller ADMINISTRATOR = Caller.management(Broker.DEFAULT_VPN);
+    private static final ReplayRequest WHOLE_LOG = ReplayRequest.from(new ReplayStart.Beginning());
+    private static final List<TopicFilter> TOPIC = TestVpn.filters("t");
+    private static final int SENT = 3;
+
+    /** Counts the messages that it sees. */
+    private record Reader(String name, ToLongFunction<Broker> count) {
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    static Stream<Reader> readers() {
+        return Stream.of(
+                new Reader("poll", api -> count(consume(api)::receiveNow)),
+                new Reader("poll with a selector", api -> count(consume(api, "JMSPriority = 4")::receiveNow)),
+                new Reader("short receive", api -> {
+                    DeliverySession session = consume(api);
+                    return count(() -> session.receive(Duration.ofNanos(1)));
+                }),
+                new Reader("browser", api -> count(vpn(api).browse(QUEUE, "q", "")::next)),
+                new Reader("list of messages", api -> messages(api).after(0, 10).size()),
+                new Reader("count of messages", api -> messages(api).count()),
+                new Reader(
+                        "search of a queue",
+                        api -> messages(api).search(search()).messages().size()),
+                new Reader("purge", api -> messages(api).delete("")),
+                new Reader("dead-lettering", api -> messages(api).deadLetter("")),
+                new Reader(
+                        "queue's statistics",
+                        api -> administration(api)
+                                .endpointStatistics(QUEUE, "q")
+                                .totalMsgCount()),
+                new Reader(
+                        "queue's traffic",
+                        api -> administration(api)
+                                .traffic()
+                                .ofEndpoint(QUEUE, "q")
+                                .get(Statistic.RX_MSG_COUNT)),
+                new Reader(
+                        "VPN's statistics",
+                        api -> administration(api).statistics().spooledMsgCount()),
+                new Reader(
+                        "VPN's traffic",
+                        api -> administration(api).traffic().ofVpn().get(Statistic.RX_MSG_COUNT)),
+                new Reader("log's status", api -> log(api).status().newestMsgId()),
+                new Reader("log, forwards", api -> log(api).after(0, 10).size()),
+                new Reader(
+                        "log, backwards",
+                        api -> log(api).before(Long.MAX_VALUE, 10).size()),
+                new Reader(
+                        "log's count",
+                        api -> log(api).count(Instant.EPOCH, Instant.now().plus(NO_LIMIT))),
+                new Reader(
+                        "search of the log",
+                        api -> log(api).search(search(), false).messages().size()),
+                new Reader("trim", api -> log(api).trimOlderThan(Instant.now().plus(NO_LIMIT))),
+                new Reader(
+                        "dry run of a replay",
+                        api -> administration(api)
+                                .replays()
+                                .preview(QUEUE, "q", WHOLE_LOG)
+                                .matchingMsgs()),
+                new Reader(
+                        "replay",
+                        api -> administration(api)
+                                .replays()
+                                .start(QUEUE, "q", WHOLE_LOG)
+                                .loggedMsgs()),
+                new Reader("history of a topic", SendVisibilityTest::countHistory),
+                new Reader("dry run of an erasure", SendVisibilityTest::countErasable));
+    }
+
+    static Stream<Reader> readersOfSnapshots() {
+        return Stream.of(
+                new Reader(
+                        "snapshot",
+                        api -> vpn(api).live().snapshot(TopicName.of("t")).stream()
+                                .count()),
+                new Reader(
+                        "view of a snapshot",
+                        api -> administration(api).snapshot("t").stream().count()),
+                new Reader(
+                        "list of snapshots",
+                        api -> administration(api).snapshots("", 10).size()),
+                new Reader(
+                        "count of snapshots",
+                        api -> vpn(api).live().statistics().snapshots()),
+                new Reader("deletion of a snapshot", api -> vpn(api).live().deleteSnapshot(TopicName.of("t")) ? 1 : 0),
+                new Reader("new subscriber", api -> countUntilBegun(api, new LiveStart.Snapshot())),
+                new Reader("new MQTT subscription", api -> {
+                    try (LiveTap tap = vpn(api).live().openTap("test", () -> {})) {
+                        return count(tap.change(TOPIC, List.of(), TOPIC)::next);
+                    }
+                }));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("readers")
+    void isSeenOnItsServer(Reader reader) {
+        onOneServer(api -> {
+            send(api, SENT, message());
+
+            assertThat(reader.count().applyAsLong(api)).isEqualTo(SENT);
+        });
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("readers")
+    void isSeenOnANodeThatDoesNotOwnTheVpn(Reader reader) {
+        onOtherNode(api -> {
+            send(api, SENT, message());
+
+            assertThat(reader.count().applyAsLong(api)).isEqualTo(SENT);
+        });
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("readersOfSnapshots")
+    void aRetainedMessageIsSeen(Reader reader) {
+        onOneServer(api -> {
+            send(api, 1, message().retained(true));
+
+            assertThat(reader.count().applyAsLong(api)).isOne();
+        });
+    }
+
+    @Test
+    void aRestorePointLiesAfterIt() {
+        onOneServer(api -> {
+            send(api, SENT, message());
+
+            long commitNo = api.replay()
+                    .restorePoints(ADMINISTRATOR)
+                    .create(RestorePointRequest.named("p"))
+                    .commitNo();
+
+            assertThat(commitNo).isEqualTo(administration(api).statistics().lastCommitNo() - 1);
+        });
+    }
+
+    @Test
+    void aDelayedMessageCanBeReleased() {
+        onOneServer(api -> {
+            send(
+                    api,
+                    1,
+                    message().deliveryTimeMillis(Instant.now().plus(NO_LIMIT).toEpochMilli()));
+
+            assertThat(messages(api).releaseDelayed()).isOne();
+        });
+    }
+
+    @Test
+    void anUrgentMessageIsReceivedBeforeTheBacklog() {
+        Consumer<Broker> test = api -> {
+            DeliverySession session = consume(api);
+            assertThat(session.receiveNow()).isNull();
+            vpn(api).commit(WorkUnit.publishing(TestVpn.message("t", "stored"))).orThrow();
+
+            send(api, 1, message().priority(9).text("urgent"));
+
+            assertThat(TestVpn.text(TestVpn.next(session))).isEqualTo("urgent");
+            assertThat(TestVpn.text(TestVpn.next(session))).isEqualTo("stored");
+        };
+        onOneServer(test);
+        onOtherNode(test);
+    }
+
+    static Stream<EndpointSettings> lastValueQueues() {
+        return Stream.of(
+                queue().with(EndpointAttributes.LAST_VALUE_KEY, "key"),
+                TestVpn.queue().with(Map.of("maxMsgSpoolUsage", 0)));
+    }
+
+    @ParameterizedTest(name = "{index}")
+    @MethodSource("lastValueQueues")
+    void aReplacedValueIsNotReceived(EndpointSettings settings) {
+        onOneServer(api -> {
+            administration(api).changeEndpoint(QUEUE, "q", settings, -1);
+            DeliverySession session = consume(api);
+            vpn(api).commit(WorkUnit.publishing(
+                            message().property("key", 1).text("old").build()))
+                    .orThrow();
+
+            send(api, 1, message().property("key", 1).text("new"));
+
+            assertThat(TestVpn.nextText(session)).isEqualTo("new");
+            assertThat(session.receiveNow()).isNull();
+        });
+    }
+
+    /** Any wait here would outlast the test's time-out. */
+    @Test
+    void onlyAReaderThatWouldMissTheMessageWaits() {
+        try (TestVpn broker = TestVpn.start(settings -> settings.withSendWait(NO_LIMIT))) {
+            broker.createQueue("q", queue(), "t");
+            broker.createQueue("other");
+            broker.publish("t", "stored").orThrow();
+            DeliverySession busy = broker.consume("q");
+            Delivery first = TestVpn.next(busy);
+            broker.publish("t", "backlog").orThrow();
+            DeliverySession choosy =
+                    broker.vpn.bind(selecting("JMSPriority = 9")).openSession();
+            DeliverySession elsewhere = broker.consume("other");
+            ScriptedStore.Gate gate = broker.holdCommitter();
+
+            broker.vpn.commit(WorkUnit.sending(message().build())).orThrow();
+
+            assertThat(List.of(first, TestVpn.next(busy))).map(TestVpn::text).containsExactly("stored", "backlog");
+            assertThat(choosy.receiveNow()).isNull();
+            assertThat(elsewhere.receiveNow()).isNull();
+            assertThat(broker.administration.endpointStatistics(QUEUE, "other").totalMsgCount())
+                    .isZero();
+            assertThat(broker.vpn.live().snapshot(TopicName.of("unrelated"))).isEmpty();
+            gate.open();
+        }
+    }
+
+    /** A list of busy queues would otherwise wait once for each row. */
+    @Test
+    void aRequestWaitsOnlyForTheSendsBeforeIt() {
+        try (TestVpn broker = TestVpn.start(settings -> settings.withSendWait(NO_LIMIT))) {
+            broker.createQueue("q", "t");
+            ScriptedStore.Gate gate = broker.holdCommitter();
+
+            long count = ReadStart.asOneRead(() -> {
+                broker.vpn.commit(WorkUnit.sending(message().build())).orThrow();
+                return broker.administration.endpointStatistics(QUEUE, "q").totalMsgCount();
+            });
+
+            assertThat(count).isZero();
+            gate.open();
+        }
+    }
+
+    @Test
+    void metricsAndHealthNeverWait() throws IOException {
+        try (InMemoryBroker broker =
+                InMemoryBroker.start(InstantSource.system(), settings -> settings.withSendWait(NO_LIMIT))) {
+            prepare(broker.api());
+            InMemoryVpnStore store = broker.store(Broker.DEFAULT_VPN);
+            store.beginOutage();
+            send(broker.api(), 1, message());
+            ByteArrayOutputStream metrics = new ByteArrayOutputStream();
+
+            broker.api().writeMetrics(metrics);
+
+            assertThat(metrics.toString(StandardCharsets.UTF_8)).contains("reprise_messages_lost_total");
+            assertThat(broker.api().health()).isNotEmpty();
+            store.endOutage();
+        }
+    }
+
+    @Test
+    void readersAnswerWithoutTheMessageWhileTheCommitHangs() {
+        try (TestVpn broker = TestVpn.start(settings -> settings.withSendWait(SLOW_DISK))) {
+            broker.createQueue("q", "t");
+            DeliverySession session = broker.consume("q");
+            ScriptedStore.Gate gate = broker.holdCommitter();
+
+            broker.vpn.commit(WorkUnit.sending(message().build())).orThrow();
+
+            assertThat(session.receiveNow()).isNull();
+            assertThat(broker.administration.endpointStatistics(QUEUE, "q").totalMsgCount())
+                    .isZero();
+            assertThat(broker.administration.statistics().spooledMsgCount()).isZero();
+            gate.open();
+            assertThat(TestVpn.text(TestVpn.next(session))).isEqualTo("m");
+        }
+    }
+
+    @Test
+    void aLateReplyToAClosingTemporaryQueueIsRefusedAndNotLost() throws Exception {
+        try (TestVpn broker = TestVpn.start();
+                LogLines log = new LogLines(PublishRecorder.class)) {
+            TemporaryEndpoint replies = broker.vpn.createTemporary(new TemporaryRequest.Queue());
+            Message reply = Message.to(TopicName.queueTopic(replies.name()))
+                    .deliveryMode(DeliveryMode.NON_PERSISTENT)
+                    .text("late")
+                    .build();
+            CountDownLatch isClosing = new CountDownLatch(1);
+            CountDownLatch isSent = new CountDownLatch(1);
+            ScriptedStore.Gate gate = broker.holdCommitter();
+            // This task runs just before the one that hides the queue, and after the committer has taken both.
+            broker.core().submitToCommitter(state -> {
+                isClosing.countDown();
+                Latches.await(isSent);
+            });
+            Future<?> closed = broker.inBackground(Executors.callable(replies::close));
+            broker.awaitQueuedOperations(2);
+            gate.open();
+            Latches.await(isClosing);
+
+            PendingOutcome sent = broker.vpn.submit(WorkUnit.sending(reply));
+            isSent.countDown();
+            closed.get();
+            broker.awaitCommitter();
+
+            assertThat(log.count()).isZero();
+            assertThat(broker.administration.statistics().lostMsgs()).isZero();
+            assertThat(sent.await())
+                    .isInstanceOfSatisfying(
+                            CommitOutcome.Rejected.class,
+                            refusal -> assertThat(refusal.code()).isEqualTo(ErrorCode.NO_SUCH_QUEUE));
+        }
+    }
+
+    private static void onOneServer(Consumer<Broker> test) {
+        try (InMemoryBroker broker =
+                InMemoryBroker.start(InstantSource.system(), settings -> settings.withSendWait(NO_LIMIT))) {
+            run(test, broker.api(), broker.store(Broker.DEFAULT_VPN));
+        }
+    }
+
+    private static void onOtherNode(Consumer<Broker> test) {
+        try (InMemoryCluster cluster = InMemoryCluster.start(2, settings -> settings.withSendWait(NO_LIMIT))) {
+            InMemoryCluster.Node other = cluster.node(cluster.node(0).owns(Broker.DEFAULT_VPN) ? 1 : 0);
+            run(test, other.api(), cluster.catalog().store(Broker.DEFAULT_VPN));
+        }
+    }
+
+    private static void run(Consumer<Broker> test, Broker api, InMemoryVpnStore store) {
+        prepare(api);
+        store.slowAppends(SLOW_DISK);
+        test.accept(api);
+        store.slowAppends(Duration.ZERO);
+    }
+
+    private static void prepare(Broker api) {
+        ReplayLogs.enable(administration(api));
+        administration(api).createEndpoint(QUEUE, "q", queue(), TOPIC);
+    }
+
+    private static EndpointSettings queue() {
+        return TestVpn.queue().shared().with(EndpointAttributes.RESPECT_MSG_PRIORITY_ENABLED, true);
+    }
+
+    private static MessageBuilder message() {
+        return Message.to(TopicName.of("t"))
+                .deliveryMode(DeliveryMode.NON_PERSISTENT)
+                .text("m");
+    }
+
+    private static void send(Broker api, int times, MessageBuilder message) {
+        for (int i = 0; i < times; i++) {
+            assertThat(vpn(api).commit(WorkUnit.sending(message.build()))).isInstanceOf(CommitOutcome.Admitted.class);
+        }
+    }
+
+    private static MessageVpn vpn(Broker api) {
+        return api.vpn(Broker.DEFAULT_VPN);
+    }
+
+    private static VpnAdministration administration(Broker api) {
+        return api.administration(Broker.DEFAULT_VPN);
+    }
+
+    private static EndpointMessages messages(Broker api) {
+        return administration(api).messages(QUEUE, "q");
+    }
+
+    private static ReplayLog log(Broker api) {
+        return administration(api).replayLog();
+    }
+
+    private static MessageSearch search() {
+        return new MessageSearch("JMSPriority = 4", 0, 10, NO_LIMIT);
+    }
+
+    private static BindRequest selecting(String selector) {
+        return new BindRequest(QUEUE, "q", "test", selector, Prefetch.INHERIT, RedeliveryOverride.NONE);
+    }
+
+    private static DeliverySession consume(Broker api) {
+        return consume(api, "");
+    }
+
+    private static DeliverySession consume(Broker api, String selector) {
+        return vpn(api).bind(selecting(selector)).openSession();
+    }
+
+    private static long count(Supplier<?> next) {
+        return Stream.generate(next).takeWhile(Objects::nonNull).count();
+    }
+
+    private static long countHistory(Broker api) {
+        return countUntilBegun(api, new LiveStart.History(10));
+    }
+
+    private static long countUntilBegun(Broker api, LiveStart start) {
+        List<LiveEvent> events = new CopyOnWriteArrayList<>();
+        try (LiveSubscription subscription =
+                vpn(api).live().subscribe(LiveRequest.of(TOPIC, start, "test"), () -> {})) {
+            InMemoryCluster.soon().until(() -> {
+                Stream.generate(subscription::poll).takeWhile(Objects::nonNull).forEach(events::add);
+                return events.stream().anyMatch(LiveEvent.Begun.class::isInstance);
+            });
+        }
+        return events.stream()
+                .takeWhile(event -> !(event instanceof LiveEvent.Begun))
+                .filter(LiveEvent.Received.class::isInstance)
+                .count();
+    }
+
+    private static long countErasable(Broker api) {
+        Erasures erasures = api.replay().erasures(ADMINISTRATOR);
+        String id = erasures.start(ErasureCriteria.ofSelector("JMSPriority = 4"), true, "test")
+                .id();
+        return InMemoryCluster.soon()
+                .until(() -> erasures.find(id).orElseThrow(), job -> job.completedMillis() != 0)
+                .matchedMsgs();
+    }
+}
