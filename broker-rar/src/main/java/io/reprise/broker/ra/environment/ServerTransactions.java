@@ -4,9 +4,11 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.ra.server.NamedResource;
 import io.reprise.broker.ra.server.ServerNaming;
 import io.reprise.broker.ra.server.ServerServices;
+import io.reprise.broker.ra.server.Synchronizations;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.SystemException;
+import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.lang.System.Logger;
@@ -107,13 +109,25 @@ public record ServerTransactions(
     public boolean register(Synchronization synchronization) {
         try {
             if (registry != null && registry.getTransactionStatus() == Status.STATUS_ACTIVE) {
-                registry.registerInterposedSynchronization(synchronization);
+                registry.registerInterposedSynchronization(new Synchronizations.OfAdapter(synchronization));
                 return true;
             }
         } catch (IllegalStateException e) {
             LOG.log(Level.DEBUG, "the transaction has already ended", e);
         }
         return false;
+    }
+
+    /** Whether the application may have code that runs when this thread's transaction ends. True if the server does not tell. */
+    public boolean mayRunApplicationCodeAtCompletion() {
+        try {
+            Transaction transaction = manager == null ? null : manager.getTransaction();
+            return transaction == null
+                    || Synchronizations.ofApplication(transaction).isPresent();
+        } catch (SystemException | RuntimeException e) {
+            LOG.log(Level.DEBUG, "Cannot list the synchronizations of a transaction", e);
+            return true;
+        }
     }
 
     private record AfterCompletion(Runnable action) implements Synchronization {

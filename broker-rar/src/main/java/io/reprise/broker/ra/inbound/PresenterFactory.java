@@ -168,6 +168,13 @@ final class PresenterFactory {
                     receiver, flow.vpn(), flow.unconfirmed(), environment.shortTasks(), stopTimeout);
         }
         // Each spare session would add its own consumerMaxRate.
-        return settings.maxRatePerSecond() > 0 ? RunAhead.NONE : new TurnHandover(seat, flow.unconfirmed());
+        return settings.maxRatePerSecond() > 0
+                ? RunAhead.NONE
+                : new TurnHandover(seat, flow.unconfirmed(), this::mustKeepTurn);
+    }
+
+    /** A bean that sets {@code maxUnconfirmedMessages} itself accepts that {@code maxSession} does not limit what runs after a commit. */
+    private boolean mustKeepTurn() {
+        return !settings.unconfirmed().setByBean() && environment.transactions().mayRunApplicationCodeAtCompletion();
     }
 }

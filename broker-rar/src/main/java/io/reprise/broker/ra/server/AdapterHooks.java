@@ -9,6 +9,7 @@ import io.reprise.broker.model.spi.management.ServerHooks.Probe;
 import io.reprise.broker.model.vpn.Broker;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
+import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.EnumMap;
@@ -29,7 +30,7 @@ public final class AdapterHooks {
     private final Map<ServerHook, Probe> unproven = new EnumMap<>(ServerHook.class);
 
     private interface TransactionProbe {
-        void run(Transaction transaction) throws ReflectiveOperationException;
+        void run(Transaction transaction) throws Exception;
     }
 
     private AdapterHooks(BrokerSpi broker, BiConsumer<Duration, Runnable> scheduler, Probe artemis) {
@@ -82,7 +83,7 @@ public final class AdapterHooks {
         }
     }
 
-    private void probeResources(Transaction transaction) throws ReflectiveOperationException {
+    private void probeResources(Transaction transaction) throws Exception {
         if (EnlistedResources.isJts(transaction)) {
             alarms.raise(
                     AlarmCode.JTS_UNSUPPORTED,
@@ -90,6 +91,9 @@ public final class AdapterHooks {
                     "WildFly",
                     "The transactions subsystem has jts=true.",
                     InstantSource.system().instant());
+        } else {
+            Synchronizations.probe(transaction, (TransactionSynchronizationRegistry)
+                    ServerNaming.lookup("java:jboss/TransactionSynchronizationRegistry"));
         }
         EnlistedResources.probe(transaction);
     }

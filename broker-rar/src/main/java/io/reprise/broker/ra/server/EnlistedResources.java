@@ -134,7 +134,7 @@ public final class EnlistedResources {
     }
 
     /** Returns Narayana's own object for a transaction, which WildFly wraps. */
-    private static Object provided(Transaction transaction) {
+    static Object provided(Transaction transaction) {
         return Objects.requireNonNullElse(call(PROVIDER, transaction, Transaction.class), transaction);
     }
 

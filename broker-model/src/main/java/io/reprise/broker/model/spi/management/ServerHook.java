@@ -23,8 +23,8 @@ public enum ServerHook {
             "Reads Narayana's transaction node identifier",
             "the start of a cluster node, and the advice default-node-identifier"),
     TRANSACTION_RESOURCES(
-            "Lists the datasources that take part in a transaction",
-            "shared transactions, and the recovery of XA branches after a crash or a lost connection"),
+            "Lists the datasources and synchronizations that take part in a transaction",
+            "shared transactions, spare sessions for beans, and the recovery of XA branches after a crash or a lost connection"),
     ROLLBACK_CALLER(
             "Reads where a transaction was marked for rollback",
             "naming the method that called setRollbackOnly in a message's failure"),
