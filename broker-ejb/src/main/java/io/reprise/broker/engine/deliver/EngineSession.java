@@ -512,6 +512,11 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     }
 
     @Override
+    public void releasePrefetched() {
+        dispatcher.releasePrefetched(this);
+    }
+
+    @Override
     public void whenClosed(Runnable callback) {
         onClosed = callback;
         if (isEnded()) {

@@ -123,6 +123,11 @@ final class RemoteLink implements RemoteSession {
     }
 
     @Override
+    public void releasePrefetched() {
+        session.releasePrefetched();
+    }
+
+    @Override
     public void whenClosed(Runnable callback) {
         session.whenClosed(callback);
     }

@@ -208,6 +208,11 @@ final class SessionDispatcher {
         monitor.change(() -> monitor.turns().leave(session));
     }
 
+    /** Returns a session's prefetched messages uncounted, and signals the sessions that can take them. */
+    void releasePrefetched(EngineSession session) {
+        monitor.change(() -> monitor.messages().buffers().release(session));
+    }
+
     /** Unregisters a closed session, and returns its prefetched messages uncounted. */
     void sessionClosed(EngineSession session) {
         monitor.changeAndWakeAll(() -> {

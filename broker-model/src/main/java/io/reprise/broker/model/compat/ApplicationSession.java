@@ -85,6 +85,10 @@ record ApplicationSession(DeliverySession session) implements ConsumerSession {
         session.cancelWait();
     }
 
+    /** The public API has no such call, and only beans need it. */
+    @Override
+    public void releasePrefetched() {}
+
     @Override
     public void whenClosed(Runnable callback) {
         session.whenClosed(callback);

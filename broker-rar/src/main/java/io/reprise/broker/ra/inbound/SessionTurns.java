@@ -14,9 +14,9 @@ import java.util.stream.Stream;
  *
  * <ol>
  *   <li>A session that only waits for the broker's commit gives up its turn.
- *   <li>That turn stays free while another session has found no message. Otherwise a waiting session gets it, or a new, spare one.
- *   <li>After its commit, the session takes a free turn, or waits for one without a thread.
- *   <li>A session that has waited for long is closed, which returns its prefetched messages. At least {@code maxSession} remain.
+ *   <li>That turn stays free while another session has found no message. Otherwise the session that has waited least gets it, or a new, spare one.
+ *   <li>After its commit, the session takes a free turn. If there is none, it returns its prefetched messages, and waits without a thread.
+ *   <li>A session that has waited for long is closed, so the bean keeps only the spares that it needs. At least {@code maxSession} remain.
  *   <li>When the flow has ended, each turn passes to the next flow as soon as no session has it.
  * </ol>
  *
@@ -78,7 +78,7 @@ final class SessionTurns {
                 CompletableFuture<Void> turn = passedOn.get(passedTurns++);
                 starts.add(() -> turn.complete(null));
             } else if (idleSessions == 0 && !waiting.isEmpty()) {
-                Waiting next = waiting.remove();
+                Waiting next = waiting.removeLast();
                 next.seat().hasTurn = true;
                 starts.add(next.resume());
             } else if (idleSessions == 0 && sessions < maxSessions) {

@@ -222,6 +222,11 @@ final class RebindingFlow implements ConsumerFlow {
         }
 
         @Override
+        public void releasePrefetched() {
+            current.session().releasePrefetched();
+        }
+
+        @Override
         public void whenClosed(Runnable callback) {
             onClosed = callback;
             if (closed) {

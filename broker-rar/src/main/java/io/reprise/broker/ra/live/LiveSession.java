@@ -80,6 +80,9 @@ final class LiveSession implements ConsumerSession {
     public void cancelWait() {}
 
     @Override
+    public void releasePrefetched() {}
+
+    @Override
     public boolean requestReadAhead() {
         isBean = true;
         return false;

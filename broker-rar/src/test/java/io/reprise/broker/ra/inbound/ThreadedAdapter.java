@@ -117,6 +117,14 @@ final class ThreadedAdapter implements AutoCloseable {
         return deliveryThreads.stream().filter(ThreadedAdapter::isInCommit).count();
     }
 
+    /** Counts the delivery threads that work for a session. */
+    long threadsInSessions() {
+        return deliveryThreads.stream()
+                .filter(thread -> Arrays.stream(thread.getStackTrace())
+                        .anyMatch(frame -> frame.getClassName().equals(SessionDelivery.class.getName())))
+                .count();
+    }
+
     private static boolean isInCommit(Thread thread) {
         List<StackTraceElement> stack = Arrays.asList(thread.getStackTrace());
         return stack.stream().anyMatch(frame -> frame.getClassName().equals(LockSupport.class.getName()))

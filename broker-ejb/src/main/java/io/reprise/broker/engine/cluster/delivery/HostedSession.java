@@ -92,6 +92,14 @@ final class HostedSession {
         untaken.forEach(each -> apply(each.handle(), DeliveryAction.RELEASE));
         confirm(sent);
         sent = taken;
+        releasePrefetched();
+    }
+
+    /** An in-process consumer without credit may not ask again for a long time. */
+    private void releasePrefetched() {
+        if (connection == null) {
+            session.releasePrefetched();
+        }
     }
 
     private void stopSending() {
@@ -207,6 +215,7 @@ final class HostedSession {
         synchronized (this) {
             if (current != generation) {
                 session.apply(delivery, DeliveryAction.RELEASE);
+                releasePrefetched();
                 return;
             }
             unsettled.put(delivery.token(), delivery.withoutContent());

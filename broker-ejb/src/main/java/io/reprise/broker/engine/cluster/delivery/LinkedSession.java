@@ -416,12 +416,24 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
 
     private void withdraw() {
         if (remote ? inbox.hasOpenGrant() : request != Request.NONE || prefetchOnAck) {
-            inbox.revoke();
-            lastNotice = null;
-            request = Request.NONE;
-            prefetchOnAck = false;
-            notifyAll();
+            revoke();
         }
+    }
+
+    /** The owner returns what it has prefetched whenever an in-process consumer's credit is revoked. */
+    @Override
+    public synchronized void releasePrefetched() {
+        if (!remote && !isEnded()) {
+            revoke();
+        }
+    }
+
+    private void revoke() {
+        inbox.revoke();
+        lastNotice = null;
+        request = Request.NONE;
+        prefetchOnAck = false;
+        notifyAll();
     }
 
     @Override

@@ -83,6 +83,9 @@ public interface ConsumerSession extends AutoCloseable {
     /** Withdraws {@link #whenAvailable}, so that a wake-up goes to another session. */
     void cancelWait();
 
+    /** Returns the messages that are prefetched for this session, which will take none for a while. Does not block. */
+    void releasePrefetched();
+
     /** Runs the callback when the flow or session closes, possibly more than once. The callback must not block. */
     void whenClosed(Runnable callback);
 

@@ -129,6 +129,11 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
         return credit.getAndSet(0);
     }
 
+    /** See {@link ConsumerSession#releasePrefetched}. */
+    public void releasePrefetched() {
+        session.releasePrefetched();
+    }
+
     /** Delivers what is available within the credit, revokes the rest and passes its amount to the callback, which runs like a handler's. */
     public void drain(IntConsumer callback) {
         drainStartNanos = System.nanoTime();
