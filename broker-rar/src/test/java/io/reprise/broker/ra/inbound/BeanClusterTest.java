@@ -3,6 +3,7 @@ package io.reprise.broker.ra.inbound;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.BrokerThreads;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -31,7 +32,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -59,7 +59,7 @@ class BeanClusterTest {
     }
 
     private void activate(int node, int sessions, int batchSize) throws Exception {
-        PooledAdapterExecutor works = new PooledAdapterExecutor(Executors.newScheduledThreadPool(sessions + 1));
+        PooledAdapterExecutor works = new PooledAdapterExecutor(new BrokerThreads("adapter").newPool(sessions + 1));
         nodes.closedLater(works.pool()::shutdown);
         EngineAccess engine = new EngineAccess(works, () -> nodes.node(node)::broker);
         InboundDelivery inbound = new InboundDelivery(

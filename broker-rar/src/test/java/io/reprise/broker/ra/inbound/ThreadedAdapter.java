@@ -2,6 +2,7 @@ package io.reprise.broker.ra.inbound;
 
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 
+import io.reprise.broker.engine.fixture.BrokerThreads;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.management.ActivationState;
 import io.reprise.broker.model.vpn.Broker;
@@ -38,13 +39,13 @@ final class ThreadedAdapter implements AutoCloseable {
             UnconfirmedCommit.class.getName());
 
     private final Set<Thread> deliveryThreads = ConcurrentHashMap.newKeySet();
+    private final BrokerThreads threads = new BrokerThreads("test-delivery");
     private final ExecutorService pool = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "test-delivery");
-        thread.setDaemon(true);
+        Thread thread = threads.newThread(task);
         deliveryThreads.add(thread);
         return thread;
     });
-    private final PooledAdapterExecutor server = new PooledAdapterExecutor(Executors.newScheduledThreadPool(2));
+    private final PooledAdapterExecutor server = new PooledAdapterExecutor(threads.newPool(2));
     private final RepriseConnectionFactory factory;
     private final InboundDelivery inbound;
 
@@ -138,6 +139,7 @@ final class ThreadedAdapter implements AutoCloseable {
 
     @Override
     public void close() {
+        threads.brokerStopping();
         undeployAll();
         server.pool().shutdownNow();
         pool.shutdown();
