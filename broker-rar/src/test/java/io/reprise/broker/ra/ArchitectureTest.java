@@ -171,5 +171,5 @@ class ArchitectureTest {
             "LibraryThreads",
             "ArtemisObjects",
             "ForeignStreams",
-            "ObjectBody");
+            "ObjectReader");
 }

@@ -48,7 +48,7 @@ final class OutgoingMessage {
         headers = encoder.headers(stored, nowMillis);
         deliveryCount = CoreEncoder.deliveryCount(stored);
         stream = canStream(message) ? new BodyCopy(Objects.requireNonNull(message.largeBody()), copySpace) : null;
-        part = ByteBuffer.wrap(stream == null ? CoreEncoder.body(message) : new byte[0]);
+        part = ByteBuffer.wrap(stream == null ? encoder.usableBody(message) : new byte[0]);
         bodyBytes = stream == null ? part.remaining() : message.bodyLength();
         large = stream != null || bodyBytes > minLargeBytes;
         // A stream holds one part of its own.

@@ -1,8 +1,10 @@
 package io.reprise.broker.ra.jms;
 
 import java.io.ObjectInputFilter;
+import java.io.Serializable;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The classes that an ObjectMessage may deserialize, given as class names or as package names that include their
@@ -15,6 +17,9 @@ import java.util.List;
 public record DeserializationAllowList(boolean everything, List<String> prefixes) {
     /** Allows every class that the JVM's filter allows, so all senders must be trusted. */
     public static final DeserializationAllowList EVERYTHING = new DeserializationAllowList(true, List.of());
+
+    /** A list that admits Artemis's destinations also admits those that Reprise's sessions create in their place. */
+    private static final String ARTEMIS_DESTINATION = "org.apache.activemq.artemis.jms.client.ActiveMQDestination";
 
     private static final List<String> ALWAYS_ALLOWED = List.of(
             "java.lang.String",
@@ -54,7 +59,21 @@ public record DeserializationAllowList(boolean everything, List<String> prefixes
         return everything
                 || element.isPrimitive()
                 || ALWAYS_ALLOWED.contains(name)
-                || prefixes.stream().anyMatch(prefix -> covers(prefix, name));
+                || prefixes.stream().anyMatch(prefix -> covers(prefix, name))
+                || (isOwnDestination(element)
+                        && prefixes.stream().anyMatch(prefix -> covers(prefix, ARTEMIS_DESTINATION)));
+    }
+
+    /** Includes their serializable superclasses. */
+    private static boolean isOwnDestination(Class<?> type) {
+        return !type.isInterface()
+                && Serializable.class.isAssignableFrom(type)
+                && Stream.of(
+                                RepriseQueue.class,
+                                RepriseTopic.class,
+                                RepriseTemporaryQueue.class,
+                                RepriseTemporaryTopic.class)
+                        .anyMatch(type::isAssignableFrom);
     }
 
     ObjectInputFilter filter() {

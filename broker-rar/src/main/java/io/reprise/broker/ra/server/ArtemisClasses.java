@@ -7,10 +7,23 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates objects of the server's Artemis. Class names are relative to its root package. Failures are {@code IllegalStateException}s. */
 public record ArtemisClasses(ClassLoader loader) {
+    private static final String ROOT_PACKAGE = "org.apache.activemq.artemis.";
+
+    /** Returns a class of the server's Artemis client by its full name. Returns null for any other name, or without such a client. */
+    public static @Nullable Class<?> ofServersClient(String className) {
+        if (!className.startsWith(ROOT_PACKAGE) || !ServerServices.isInServer()) {
+            return null;
+        }
+        try {
+            return Class.forName(className, false, ServerServices.classLoader(ROOT_PACKAGE + "client"));
+        } catch (ReflectiveOperationException absent) {
+            return null;
+        }
+    }
 
     public Class<?> load(String name) {
         try {
-            return Class.forName("org.apache.activemq.artemis." + name, true, loader);
+            return Class.forName(ROOT_PACKAGE + name, true, loader);
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException("Artemis has no class " + name, e);
         }

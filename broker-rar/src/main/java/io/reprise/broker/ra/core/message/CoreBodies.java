@@ -94,8 +94,7 @@ final class CoreBodies {
         return bytes;
     }
 
-    static byte[] encode(Message message) {
-        byte[] body = message.body();
+    static byte[] encode(Message message, byte[] body) {
         if (message.bodyKind() == BodyKind.BYTES) {
             return body;
         }

@@ -33,6 +33,9 @@ public final class CoreDecoder {
         CoreDecoder decoder = new CoreDecoder(target, names);
         try {
             CoreBodies.decode(headers.getType(), body, decoder.builder);
+            if (headers.getType() == ICoreMessage.OBJECT_TYPE) {
+                decoder.coreOnly.putAll(NestedDestinations.sentBy(names, body).entries());
+            }
             return decoder.decodeHeaders(headers, nowMillis);
         } catch (BrokerException e) {
             throw e;

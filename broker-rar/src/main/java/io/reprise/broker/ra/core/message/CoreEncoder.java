@@ -2,6 +2,7 @@ package io.reprise.broker.ra.core.message;
 
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.StoredMessage;
+import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.VendorProperty;
@@ -9,6 +10,7 @@ import io.reprise.broker.model.spi.artemis.OriginProperties;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.ra.jms.message.CoreEnvelope;
 import io.reprise.broker.ra.jms.message.CorrelationId;
+import io.reprise.broker.ra.jms.message.NestedTemporaries;
 import io.reprise.broker.ra.jms.message.ReceivedProperties;
 import io.reprise.broker.ra.live.LiveDelivery;
 import java.util.EnumSet;
@@ -35,8 +37,16 @@ public record CoreEncoder(CoreNames names, boolean prefixed) {
         return stored.deliveryCount() + (stored instanceof Delivery delivery && delivery.doubted() ? 1 : 0);
     }
 
+    /** Returns the body as it is stored, in Artemis's encoding. */
     public static byte[] body(Message message) {
-        return CoreBodies.encode(message);
+        return CoreBodies.encode(message, message.body());
+    }
+
+    /** Like {@link #body}, with {@linkplain NestedDestinations destinations} that this consumer can use. */
+    public byte[] usableBody(Message message) {
+        return message.bodyKind() == BodyKind.OBJECT
+                ? CoreBodies.encode(message, new NestedDestinations(names, prefixed).translate(message))
+                : body(message);
     }
 
     /** Returns the message with an empty body. */
@@ -79,6 +89,7 @@ public record CoreEncoder(CoreNames names, boolean prefixed) {
             }
         }
         properties.putAll(envelope.properties());
+        NestedTemporaries.of(envelope).entries().keySet().forEach(properties::remove);
         for (String name : OriginProperties.NAMES) {
             Optional.ofNullable(received.origin(name)).ifPresent(value -> properties.put(name, value));
         }

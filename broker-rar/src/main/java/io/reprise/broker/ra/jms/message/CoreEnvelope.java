@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * and the properties. Clients in the server keep their {@link NonStandardProperties} in it too.
  *
  * @param expirationMillis the sender's {@code JMSExpiration}; the engine counts the time to live from its own commit
- * @param properties those that the stored message cannot represent, such as nulls and bytes, and the reply address as it was written
+ * @param properties those that the stored message cannot represent, such as nulls and bytes, the reply address as it was written,
+ *     and the {@link NestedTemporaries}
  */
 public record CoreEnvelope(long expirationMillis, Map<String, @Nullable Object> properties) {
     private static final int VERSION = 1;

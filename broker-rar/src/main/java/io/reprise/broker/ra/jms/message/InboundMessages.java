@@ -48,7 +48,8 @@ public final class InboundMessages {
                         : new ClientMessages.OfBytes(new BytesBody(headers, properties, body));
             case MAP -> new ClientMessages.OfMap(new MapBody(headers, properties, body));
             case STREAM -> new ClientMessages.OfStream(new StreamBody(headers, properties, body));
-            case OBJECT -> new ClientMessages.OfObject(new ObjectBody(headers, properties, body));
+            case OBJECT ->
+                new ClientMessages.OfObject(new ObjectBody(headers, properties, body, NestedTemporaries.of(stored)));
         };
         ((MessageFacade) message.getFacade()).largeBody = stored.largeBody();
         message.setValidatePropertyNames(false); // See MessageProperties.

@@ -66,14 +66,15 @@ public final class NonStandardProperties {
     }
 
     /** Gives a message its properties, with the non-standard ones in the envelope. A duplicate id is compared as text. */
-    static void store(Map<String, Object> properties, MessageBuilder builder) {
-        if (properties.isEmpty()
-                || properties.entrySet().stream().noneMatch(each -> includes(each.getKey(), each.getValue()))) {
+    static void store(Map<String, Object> properties, NestedTemporaries temporaries, MessageBuilder builder) {
+        boolean standard = properties.isEmpty()
+                || properties.entrySet().stream().noneMatch(each -> includes(each.getKey(), each.getValue()));
+        if (standard && temporaries.isEmpty()) {
             builder.properties(properties);
             return;
         }
         Map<String, Object> ordinary = new LinkedHashMap<>();
-        Map<String, @Nullable Object> enveloped = new LinkedHashMap<>();
+        Map<String, @Nullable Object> enveloped = new LinkedHashMap<>(temporaries.entries());
         properties.forEach((name, value) -> {
             if (includes(name, value)) {
                 enveloped.put(name, value);

@@ -8,9 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
-import java.io.ObjectStreamClass;
 import java.io.Serializable;
-import java.lang.reflect.Proxy;
 import org.apache.qpid.jms.message.facade.JmsObjectMessageFacade;
 import org.jspecify.annotations.Nullable;
 
@@ -21,13 +19,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class ObjectBody extends MessageFacade implements JmsObjectMessageFacade {
     private byte[] serialised;
+    private NestedTemporaries temporaries;
 
     ObjectBody(MessageContext context) {
-        this(new MessageHeaders(context), new MessageProperties(), NO_BYTES);
+        this(new MessageHeaders(context), new MessageProperties(), NO_BYTES, NestedTemporaries.NONE);
     }
 
-    ObjectBody(MessageHeaders headers, MessageProperties properties, byte[] serialised) {
+    ObjectBody(MessageHeaders headers, MessageProperties properties, byte[] serialised, NestedTemporaries temporaries) {
         super(headers, properties);
+        this.temporaries = temporaries;
         this.serialised = serialised;
     }
 
@@ -36,10 +36,8 @@ final class ObjectBody extends MessageFacade implements JmsObjectMessageFacade {
         if (!hasBody()) {
             return null;
         }
-        ClassLoader loader = Thread.currentThread().getContextClassLoader();
         InputStream bytes = largeBody == null ? new ByteArrayInputStream(serialised) : LargeBodies.open(largeBody);
-        try (ObjectInputStream in = new Deserializer(bytes, loader)) {
-            in.setObjectInputFilter(headers().context.objectFilter());
+        try (ObjectInputStream in = new ObjectReader(bytes, headers().context, temporaries)) {
             return (Serializable) in.readObject();
         }
     }
@@ -71,6 +69,7 @@ final class ObjectBody extends MessageFacade implements JmsObjectMessageFacade {
     public void clearBody() {
         clearStreamed();
         serialised = NO_BYTES;
+        temporaries = NestedTemporaries.NONE;
     }
 
     @Override
@@ -80,7 +79,12 @@ final class ObjectBody extends MessageFacade implements JmsObjectMessageFacade {
 
     @Override
     public ObjectBody copy() {
-        return sharingStreamed(new ObjectBody(headers().copy(), properties().copy(), serialised));
+        return sharingStreamed(new ObjectBody(headers().copy(), properties().copy(), serialised, temporaries));
+    }
+
+    /** Returns those of a received body, which keep their meaning when the message is forwarded. */
+    NestedTemporaries temporaries() {
+        return temporaries;
     }
 
     @Override
@@ -91,40 +95,5 @@ final class ObjectBody extends MessageFacade implements JmsObjectMessageFacade {
     @Override
     byte[] storedBody() {
         return serialised;
-    }
-
-    /** Resolves classes with the given loader first, and then in the default way. */
-    private static final class Deserializer extends ObjectInputStream {
-        private final @Nullable ClassLoader loader;
-
-        Deserializer(InputStream in, @Nullable ClassLoader loader) throws IOException {
-            super(in);
-            this.loader = loader;
-        }
-
-        @Override
-        protected Class<?> resolveClass(ObjectStreamClass description) throws IOException, ClassNotFoundException {
-            if (loader != null) {
-                try {
-                    return Class.forName(description.getName(), false, loader);
-                } catch (ClassNotFoundException primitiveOrAbsent) {
-                    return super.resolveClass(description);
-                }
-            }
-            return super.resolveClass(description);
-        }
-
-        @Override
-        protected Class<?> resolveProxyClass(String[] interfaces) throws IOException, ClassNotFoundException {
-            if (loader == null) {
-                return super.resolveProxyClass(interfaces);
-            }
-            Class<?>[] types = new Class<?>[interfaces.length];
-            for (int i = 0; i < interfaces.length; i++) {
-                types[i] = Class.forName(interfaces[i], false, loader);
-            }
-            return Proxy.newProxyInstance(loader, types, (proxy, method, arguments) -> null)
-                    .getClass();
-        }
     }
 }

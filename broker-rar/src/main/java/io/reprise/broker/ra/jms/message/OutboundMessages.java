@@ -43,7 +43,7 @@ public final class OutboundMessages {
                 .type(headers.type)
                 .contentType(facade.defaultContentType())
                 .body(facade.kind(), facade.isStreamed() ? MessageFacade.NO_BYTES : facade.storedBody());
-        apply(builder, properties);
+        apply(builder, properties, facade instanceof ObjectBody body ? body.temporaries() : NestedTemporaries.NONE);
         return facade.largeBody == null ? builder.build() : builder.build().withBody(facade.largeBody);
     }
 
@@ -51,13 +51,13 @@ public final class OutboundMessages {
     public static void applyProperties(MessageBuilder builder, Map<String, Object> values) {
         values.forEach(VendorProperty::check);
         MessageProperties properties = new MessageProperties(values, null);
-        apply(builder.deliveryTimeMillis(scheduledTimeMillis(properties)), properties);
+        apply(builder.deliveryTimeMillis(scheduledTimeMillis(properties)), properties, NestedTemporaries.NONE);
     }
 
-    private static void apply(MessageBuilder builder, MessageProperties properties) {
+    private static void apply(MessageBuilder builder, MessageProperties properties, NestedTemporaries temporaries) {
         VendorProperty.setFields(builder, properties::getExplicit, properties::get);
         builder.dmqEligible(SpecialProperties.isDmqEligible(properties.get(SpecialProperties.PRESERVE_UNDELIVERED)));
-        NonStandardProperties.store(properties.toStore(), builder);
+        NonStandardProperties.store(properties.toStore(), temporaries, builder);
     }
 
     /** Returns the delivery time: 0 if the message is not delayed, {@code Long.MAX_VALUE} after an overflow. */

@@ -35,6 +35,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.apache.qpid.jms.message.JmsMessage;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that JMS messages survive conversion to the stored form and back, and share no mutable state with it. */
 final class ConversionTest {
@@ -203,6 +205,22 @@ final class ConversionTest {
         ObjectMessage refused =
                 (ObjectMessage) InboundMessages.of(SampleDelivery.of(stored), new ClientMessageContext(others));
         assertThatThrownBy(refused::getObject).isInstanceOf(MessageFormatException.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"org.apache.activemq.artemis, true", "org.apache.activemq.artemis.jms.client, true", "java.util, false"
+    })
+    void allowListThatAdmitsArtemissDestinationsAdmitsTheirCounterparts(String list, boolean admitted)
+            throws JMSException {
+        Message stored = store(factory.createObjectMessage(new RepriseQueue("orders")));
+        ObjectMessage received = (ObjectMessage) InboundMessages.of(
+                SampleDelivery.of(stored), new ClientMessageContext(DeserializationAllowList.parse(list)));
+
+        if (admitted) {
+            assertThat(received.getObject()).isEqualTo(new RepriseQueue("orders"));
+        } else {
+            assertThatThrownBy(received::getObject).isInstanceOf(MessageFormatException.class);
+        }
     }
 
     @Test
