@@ -35,4 +35,15 @@
       <module name="jdk.net"/>
     </dependencies>
   </sub-deployment>
+  <!-- For an application whose definition names the adapter: the classes that WildFly loads through it, without the adapter's libraries. -->
+  <module name="deployment.broker-ear.ear.adapter">
+    <dependencies>
+      <module name="deployment.broker-ear.ear.broker-rar.rar" export="true">
+        <imports>
+          <include path="io/reprise/broker/ra/**"/>
+          <exclude path="**"/>
+        </imports>
+      </module>
+    </dependencies>
+  </module>
 </jboss-deployment-structure>

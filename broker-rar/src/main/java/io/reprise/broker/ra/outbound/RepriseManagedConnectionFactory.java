@@ -2,8 +2,10 @@ package io.reprise.broker.ra.outbound;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.settings.Quantities;
 import io.reprise.broker.model.spi.StartProgress;
+import io.reprise.broker.model.spi.artemis.FactoryProperties;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironmentProvider;
 import io.reprise.broker.ra.environment.Login;
@@ -23,6 +25,7 @@ import jakarta.resource.spi.ValidatingManagedConnectionFactory;
 import jakarta.resource.spi.security.PasswordCredential;
 import java.io.PrintWriter;
 import java.io.Serial;
+import java.lang.System.Logger;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashSet;
@@ -41,6 +44,8 @@ public class RepriseManagedConnectionFactory
         implements ManagedConnectionFactory, ValidatingManagedConnectionFactory, ResourceAdapterAssociation {
     @Serial
     private static final long serialVersionUID = 1L;
+
+    private static final Logger LOG = SafeLogger.of(RepriseManagedConnectionFactory.class);
 
     private String vpn = Broker.DEFAULT_VPN;
     private String clientId = "";
@@ -240,6 +245,38 @@ public class RepriseManagedConnectionFactory
 
     public void setTracking(Boolean value) {
         tracking = value;
+    }
+
+    public void setConnector(String value) {
+        warnOfNoEffect("connector", value);
+    }
+
+    public void setConnectors(String value) {
+        warnOfNoEffect("connectors", value);
+    }
+
+    public void setEntries(String value) {
+        warnOfNoEffect("entries", value);
+    }
+
+    public void setHa(String value) {
+        warnOfNoEffect("ha", value);
+    }
+
+    public void setServer(String value) {
+        warnOfNoEffect("server", value);
+    }
+
+    public void setTransaction(String value) {
+        warnOfNoEffect("transaction", value);
+    }
+
+    /** For {@link FactoryProperties#WITHOUT_EFFECT}, which a definition can keep from its time on Artemis. */
+    private static void warnOfNoEffect(String name, String value) {
+        LOG.log(
+                Logger.Level.WARNING,
+                "A connection factory definition has Artemis's property " + name + "=" + value + ". "
+                        + FactoryProperties.NO_EFFECT + " Remove the property.");
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.model.spi.artemis.FactoryProperties;
 import io.reprise.broker.ra.environment.Login;
 import io.reprise.broker.ra.jms.Domain;
 import io.reprise.broker.ra.jms.TemporaryDestinations;
@@ -57,6 +58,19 @@ class ManagedConnectionFactoryTest extends PoolFixture {
                 .toList();
 
         assertThat(properties).hasSize(3).containsOnly(properties.get(0));
+    }
+
+    @Test
+    void theMigrationCheckKnowsExactlyThePropertiesThatHaveASetter() {
+        List<String> properties = Stream.of(RepriseManagedConnectionFactory.class.getMethods())
+                .filter(method -> method.getName().startsWith("set"))
+                .filter(method -> List.of(String.class, Boolean.class).contains(method.getParameterTypes()[0]))
+                .map(method -> method.getName().substring(3))
+                .toList();
+
+        assertThat(properties)
+                .allMatch(FactoryProperties::isAccepted)
+                .hasSize(FactoryProperties.APPLIED.size() + FactoryProperties.WITHOUT_EFFECT.size());
     }
 
     @Test

@@ -36,7 +36,10 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 /** Builds the archives of the portable applications. */
 public final class Archives {
     /** The entry that docs/migrating.md prescribes for a factory definition that names the adapter. */
-    static final StringAsset ADAPTER_MANIFEST =
+    static final StringAsset ADAPTER_MANIFEST = new StringAsset("Dependencies: deployment.broker-ear.ear.adapter\n");
+
+    /** The entry of earlier releases, which also exposes the adapter's libraries. */
+    static final StringAsset WHOLE_ADAPTER_MANIFEST =
             new StringAsset("Dependencies: deployment.broker-ear.ear.broker-rar.rar\n");
 
     private Archives() {}
@@ -95,7 +98,7 @@ public final class Archives {
     }
 
     static WebArchive ownFactoryOnReprise() {
-        return war("redirected", RepriseFactoryServlet.class, ParcelBean.class).setManifest(ADAPTER_MANIFEST);
+        return war("redirected", RepriseFactoryServlet.class, ParcelBean.class).setManifest(WHOLE_ADAPTER_MANIFEST);
     }
 
     static WebArchive war(String name, Class<?>... classes) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
+import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,16 @@ class OnArtemisIT extends PortableApplications {
     @Override
     String deliveryAfterACrash() {
         return "redelivered false, count 1";
+    }
+
+    @Override
+    public WebArchive withOwnFactory(WebArchive application) {
+        return application.addClass(FactoryOnArtemis.class);
+    }
+
+    @Override
+    public String adapterElements() {
+        return "";
     }
 
     @Test

@@ -89,6 +89,43 @@ class OnRepriseIT extends PortableApplications implements DeclarationCases, Logi
         return "redelivered true, count 2";
     }
 
+    @Override
+    public WebArchive withOwnFactory(WebArchive application) {
+        return application.addClass(FactoryOnReprise.class).setManifest(Archives.ADAPTER_MANIFEST);
+    }
+
+    @Override
+    public String adapterElements() {
+        return "<resource-adapter>broker-ear.ear#broker-rar.rar</resource-adapter><user/><password/><client-id/>";
+    }
+
+    @Test
+    void definitionsThatNameTheAdapterSurviveABrokerUpgradeAndWarnOfArtemissProperties() throws Throwable {
+        WebArchive application = CommandCases.commands()
+                .addClass(FactoryWithArtemisProperty.class)
+                .setManifest(Archives.ADAPTER_MANIFEST);
+
+        CommandCases.whileDeployed(application, () -> {
+            try (ServerManagement management = ShippedServer.management()) {
+                management.deploy(BrokerEar.file());
+            }
+            CommandCases.assertConverses(OWN_FACTORY);
+            ShippedServer.reload();
+            CommandCases.assertConverses(OWN_FACTORY);
+        });
+        assertThat(ShippedServer.HOME.resolve("standalone/log/server.log"))
+                .content(StandardCharsets.ISO_8859_1)
+                .contains("Artemis's property connector=in-vm. It has no effect");
+    }
+
+    @Test
+    void destinationInAnObjectMessageServesAnApplicationWithTheEarlierManifestEntry() throws Throwable {
+        WebArchive application =
+                CommandCases.commands().addClass(FactoryOnReprise.class).setManifest(Archives.WHOLE_ADAPTER_MANIFEST);
+
+        CommandCases.whileDeployed(application, () -> CommandCases.assertConverses(OWN_FACTORY));
+    }
+
     @Test
     void plainBeanIsSlowedDownByBadMessagesAndItsQueueSaysSo() throws Exception {
         RepriseClient broker = Installation.client();

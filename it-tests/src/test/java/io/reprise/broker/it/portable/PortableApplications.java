@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The applications and assertions that both brokers share. A subclass prepares the server's directory before the first test. */
-abstract class PortableApplications implements ServerSettingsCases, MessageKeyCases {
+abstract class PortableApplications implements ServerSettingsCases, MessageKeyCases, CommandCases {
     static final String CONTAINER = "shipped";
     private static final List<String> APPLICATIONS =
             List.of("annotations", "descriptors", "startup", "keys", "spring", "named");

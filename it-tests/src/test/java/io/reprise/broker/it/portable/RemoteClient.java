@@ -3,6 +3,7 @@ package io.reprise.broker.it.portable;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.it.portable.app.Commands;
 import io.reprise.broker.it.server.ApplicationUser;
 import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.server.WildFlyHome;
@@ -15,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -159,15 +161,17 @@ public enum RemoteClient {
 
     /** Returns a folder with the program's classes for the older API. */
     private Path compileForJavax() throws IOException {
-        Path original = Path.of("src/test/java", RemoteProgram.class.getName().replace('.', '/') + ".java");
         Path folder = Files.createTempDirectory(jar.getParent(), "classes");
-        Path source = Files.writeString(
-                folder.resolve(original.getFileName()),
-                Files.readString(original).replace("jakarta.jms", "javax.jms"));
-        String[] arguments = {
-            "-proc:none", "-encoding", "UTF-8", "-cp", jar.toString(), "-d", folder.toString(), source.toString()
-        };
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
+        List<String> arguments = new ArrayList<>(
+                List.of("-proc:none", "-encoding", "UTF-8", "-cp", jar.toString(), "-d", folder.toString()));
+        for (Class<?> type : List.of(RemoteProgram.class, Commands.class)) {
+            Path original = Path.of("src/test/java", type.getName().replace('.', '/') + ".java");
+            Path source = Files.writeString(
+                    folder.resolve(original.getFileName()),
+                    Files.readString(original).replace("jakarta.jms", "javax.jms"));
+            arguments.add(source.toString());
+        }
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)))
                 .isZero();
         return folder;
     }

@@ -2,6 +2,7 @@ package io.reprise.broker.it.portable;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.reprise.broker.it.portable.app.Commands;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
@@ -49,12 +50,13 @@ import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 
 /**
- * An ordinary remote client of WildFly, which prints what it observes. Arguments: URL, user, password, {@link #TOPIC_ONLY} or
- * {@code all}, and the factory's JNDI name.
+ * An ordinary remote client of WildFly, which prints what it observes. Arguments: URL, user, password, {@link #TOPIC_ONLY},
+ * {@link #COMMANDS} or {@code all}, and the factory's JNDI name.
  */
 @SuppressWarnings("BanJNDI")
 public final class RemoteProgram {
     public static final String TOPIC_ONLY = "topic";
+    static final String COMMANDS = "commands";
     static final String QUEUE = "remoteQueue";
     static final String TOPIC = "remoteTopic";
     static final String RESULT = "result ";
@@ -94,6 +96,8 @@ public final class RemoteProgram {
                         "topics",
                         () -> program.topics(
                                 program.session(Session.AUTO_ACKNOWLEDGE).createTopic(TOPIC)));
+            } else if (arguments[3].equals(COMMANDS)) {
+                program.print(COMMANDS, program::commands);
             } else {
                 program.runAll();
             }
@@ -121,6 +125,14 @@ public final class RemoteProgram {
         print("shared", () -> shared(topic));
         print("xa", () -> xa(queue));
         print("refusals", () -> refusals(queue));
+    }
+
+    private Object[] commands() throws JMSException, NamingException {
+        Queue replies = (Queue) names.lookup("jms/commandReplies");
+        Topic events = (Topic) names.lookup("jms/commandEvents");
+        return new Commands(session(Session.AUTO_ACKNOWLEDGE), replies, events)
+                .converse((Queue) names.lookup("jms/commands"))
+                .toArray();
     }
 
     private void print(String name, Callable<Object[]> scenario) throws Exception {

@@ -16,6 +16,7 @@ record ApplicationChecks(
         SecurityChecks security,
         FactoryChecks factories,
         Report report) {
+    private static final String WHOLE_ADAPTER = "deployment.broker-ear.ear.broker-rar.rar";
     private static final Pattern MODULE = Pattern.compile("([^/!]+)\\.(?:ear|war|jar)(?=!?/)");
 
     /**
@@ -29,7 +30,14 @@ record ApplicationChecks(
         return adapter.isEmpty() || adapters.contains(adapter.replaceFirst("\\.rar$", ""));
     }
 
+    private static boolean isReprise(String adapter) {
+        return adapter.matches(".*#broker-rar(\\.rar)?");
+    }
+
     void destination(Definition definition, String interfaceName, String destinationName) {
+        if (isReprise(definition.adapter())) {
+            checkAdminObject(definition);
+        }
         if (!isArtemis(definition.adapter())) {
             return;
         }
@@ -41,6 +49,33 @@ record ApplicationChecks(
                     definition.file(), server, name, definition.properties().getOrDefault("selector", ""), durable);
         } else {
             destinations.addTopic(definition.file(), server, name);
+        }
+    }
+
+    private void checkAdminObject(Definition definition) {
+        definition.properties().keySet().stream()
+                .filter(name -> !name.matches("[nN]ame|[aA]ddress"))
+                .sorted()
+                .forEach(
+                        name -> report.problem(
+                                definition.file(),
+                                new Finding(
+                                        "destination definition " + definition.jndiName(),
+                                        name,
+                                        FactoryChecks.LACKS_PROPERTY,
+                                        "Remove it, or remove resourceAdapter: a definition for Artemis works on Reprise too.")));
+    }
+
+    /** @param dependencies the value of a manifest's entry {@code Dependencies} */
+    void manifest(String file, String dependencies) {
+        if (dependencies.contains(WHOLE_ADAPTER)) {
+            report.note(
+                    file,
+                    new Finding(
+                            "Dependencies",
+                            WHOLE_ADAPTER,
+                            "The adapter's Netty, Qpid JMS and Artemis hide the application's own, and a remote bean cannot return a declared destination.",
+                            "Replace it with deployment.broker-ear.ear.adapter."));
         }
     }
 
@@ -64,7 +99,7 @@ record ApplicationChecks(
         String adapter = factory.definition().adapter();
         if (isArtemis(adapter)) {
             factories.onArtemis(factory);
-        } else if (adapter.matches(".*#broker-rar(\\.rar)?")) {
+        } else if (isReprise(adapter)) {
             factories.onReprise(factory);
         }
     }

@@ -24,8 +24,8 @@ record ApplicationReader(ApplicationChecks checks, Expressions expressions) {
     private static final Pattern ARTEMIS_CLASS = Pattern.compile("org/apache/activemq/artemis/");
 
     /** The classes and descriptors that {@link #read} takes. */
-    static final Pattern FILES =
-            Pattern.compile(".*\\.class|(.*/)?([^/]*-jms|web|web-fragment|application|ejb-jar|jboss-ejb3)\\.xml");
+    static final Pattern FILES = Pattern.compile(
+            ".*\\.class|.*/META-INF/MANIFEST\\.MF|(.*/)?([^/]*-jms|web|web-fragment|application|ejb-jar|jboss-ejb3)\\.xml");
 
     /** Libraries that refer to {@code javax.jms} only in optional parts, such as a log appender, and that API itself. */
     private static final Pattern OPTIONAL_JAVAX = Pattern.compile(
@@ -40,12 +40,25 @@ record ApplicationReader(ApplicationChecks checks, Expressions expressions) {
             readClass(entry);
             return;
         }
+        if (entry.location().endsWith(".MF")) {
+            readManifest(entry);
+            return;
+        }
         Xml root = Xml.parse(entry.location(), entry.content(), expressions);
         if (root.tag().equals("messaging-deployment")) {
             root.all("server").forEach(this::readDestinations);
         } else {
             readDescriptor(root);
         }
+    }
+
+    /** Not with the JDK's parser, because a library's malformed manifest is no reason to fail the check. */
+    private void readManifest(ApplicationFiles.Entry entry) {
+        new String(entry.content(), StandardCharsets.UTF_8)
+                .replaceAll("\\R ", "")
+                .lines()
+                .filter(line -> line.startsWith("Dependencies:"))
+                .forEach(line -> checks.manifest(entry.location(), line));
     }
 
     private void readDestinations(Xml server) {
@@ -230,8 +243,9 @@ record ApplicationReader(ApplicationChecks checks, Expressions expressions) {
         AnnotationValue pairs = annotation.value("properties");
         for (String pair : pairs == null ? new String[0] : pairs.asStringArray()) {
             String[] nameAndValue = pair.split("=", 2);
-            if (nameAndValue.length == 2 && isRead(nameAndValue[0])) {
-                properties.put(nameAndValue[0], expressions.resolve(file, nameAndValue[1]));
+            if (nameAndValue.length == 2) {
+                String name = nameAndValue[0];
+                properties.put(name, isRead(name) ? expressions.resolve(file, nameAndValue[1]) : nameAndValue[1]);
             }
         }
         return new Definition(

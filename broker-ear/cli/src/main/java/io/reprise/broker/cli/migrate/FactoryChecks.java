@@ -2,10 +2,12 @@ package io.reprise.broker.cli.migrate;
 
 import io.reprise.broker.cli.migrate.ApplicationChecks.Definition;
 import io.reprise.broker.model.spi.artemis.ArtemisConfiguration;
+import io.reprise.broker.model.spi.artemis.FactoryProperties;
 import io.reprise.broker.model.spi.artemis.Finding;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +18,9 @@ import java.util.stream.Stream;
 record FactoryChecks(Map<String, String> connectorTags, Report report) {
     /** For an adapter other than Artemis's, WildFly reads these elements without checking that they exist. */
     static final List<String> REQUIRED_ELEMENTS = List.of("user", "password", "client-id");
+
+    static final String LACKS_PROPERTY =
+            "The application does not deploy, because Reprise's adapter has no such property.";
 
     private static final Set<String> INTERFACES = Set.of(
             "",
@@ -80,6 +85,7 @@ record FactoryChecks(Map<String, String> connectorTags, Report report) {
                     "Without these elements, WildFly fails to deploy the application.",
                     "Add them. They may be empty.");
         }
+        new TreeSet<>(factory.definition().properties().keySet()).forEach(name -> checkProperty(factory, name));
         report.note(
                 factory.definition().file(),
                 new Finding(
@@ -87,6 +93,16 @@ record FactoryChecks(Map<String, String> connectorTags, Report report) {
                         "resourceAdapter",
                         "After a crash during a commit, WildFly can keep the record of a finished transaction, and warn of it at each recovery scan.",
                         USE_A_REFERENCE + ", unless you need its settings. See docs/migrating.md."));
+    }
+
+    private void checkProperty(Factory factory, String name) {
+        if (!FactoryProperties.isAccepted(name)) {
+            problem(factory, name, LACKS_PROPERTY, FactoryProperties.fix(name));
+        } else if (FactoryProperties.hasNoEffect(name)) {
+            report.note(
+                    factory.definition().file(),
+                    new Finding(element(factory), name, FactoryProperties.NO_EFFECT, "Remove it, to avoid a warning."));
+        }
     }
 
     private void problem(Factory factory, String detail, String consequence, String fix) {

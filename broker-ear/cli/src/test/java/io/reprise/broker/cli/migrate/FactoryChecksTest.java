@@ -45,13 +45,22 @@ class FactoryChecksTest {
             '' | ADAPTER<user>ann</user> | password, client-id Without these elements
             '' | ADAPTER<user/><password/><client-id/><interface-name>jakarta.jms.TopicConnectionFactory</interface-name> | ''
             '' | ADAPTER<user/><password/><client-id/><interface-name>jakarta.jms.XAConnectionFactory</interface-name> | that interface
+            '' | NAMED<property><name>reconnect-attempts</name><value>${unknown}</value></property> | reconnect-attempts The application does not deploy
+            '' | NAMED<property><name>blockOnDurableSend</name><value>true</value></property> | blockOnDurableSend The application does not deploy
+            '' | NAMED<property><name>mcf.vpnName</name><value>shop</value></property> | mcf.vpnName The application does not deploy
+            '' | NAMED<property><name>connectors</name><value>in-vm</value></property> | ''
+            '' | NAMED<property><name>mcf.Vpn</name><value>shop</value></property> | ''
+            '' | NAMED<property><name>ra.drainTimeout</name><value>PT1S</value></property> | ''
+            '' | NAMED<property><name>ironjacamar.security</name><value>application</value></property> | ''
             """)
     void definitionInADescriptorIsAProblemOnlyIfItDoesNotReachReprise(
             String connector, String definition, String expected) throws IOException {
         Files.writeString(
                 folder.resolve("web.xml"),
                 "<web-app><jms-connection-factory><name>own</name>%s</jms-connection-factory></web-app>"
-                        .formatted(definition.replace("ADAPTER", ADAPTER)));
+                        .formatted(definition
+                                .replace("NAMED", "ADAPTER<user/><password/><client-id/>")
+                                .replace("ADAPTER", ADAPTER)));
 
         String problems = aboutFactories(check(connector).problems());
 
@@ -76,6 +85,57 @@ class FactoryChecksTest {
 
         assertThat(aboutFactories(report.problems())).isEmpty();
         assertThat(aboutFactories(report.notes())).hasLineCount(1).contains("named", "After a crash");
+    }
+
+    @Test
+    void eachPropertyOfAnAnnotationThatTheAdapterLacksGetsItsFix() throws IOException {
+        Path source = Files.writeString(folder.resolve("Sender.java"), """
+                package jakarta.jms;
+                @java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy.RUNTIME)
+                @interface JMSConnectionFactoryDefinition { String name(); String resourceAdapter(); String[] properties(); }
+                @java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy.RUNTIME)
+                @interface JMSDestinationDefinition { String name(); String resourceAdapter(); String[] properties(); }
+                @JMSConnectionFactoryDefinition(name = "own", resourceAdapter = "broker-ear.ear#broker-rar.rar", properties = {
+                    "connectors=in-vm", "connectionMode=managed", "password=${secret}",
+                    "call-timeout=5", "client-id=shop", "deserialization-block-list=org.evil", "max-pool-size=3"})
+                @JMSDestinationDefinition(name = "orders", resourceAdapter = "broker-ear.ear#broker-rar.rar",
+                    properties = {"name=orders", "durable=true"})
+                class Sender {}
+                """);
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", source.toString()))
+                .isZero();
+
+        Report report = check("");
+
+        assertThat(report.problems())
+                .filteredOn(item -> item.finding().element().contains(" definition "))
+                .map(item -> item.finding().setting() + ": " + item.finding().fix())
+                .satisfiesExactlyInAnyOrder(
+                        fix -> assertThat(fix).startsWith("call-timeout: Remove it"),
+                        fix -> assertThat(fix).startsWith("client-id: ").contains("clientId"),
+                        fix -> assertThat(fix)
+                                .startsWith("deserialization-block-list: ")
+                                .contains("deserializationAllowList"),
+                        fix -> assertThat(fix).startsWith("max-pool-size: ").contains("maxPoolSize"),
+                        fix -> assertThat(fix).startsWith("durable: Remove it"));
+        assertThat(aboutFactories(report.notes())).contains("connectors It has no effect");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            org.slf4j, deployment.broker-ear.ear.broker-rar.rar export | 1
+            deployment.broker-ear.ear.adapter | 0
+            deployment.broker-ear.ear | 0
+            """)
+    void manifestThatExposesTheAdaptersLibrariesGetsANote(String dependencies, int notes) throws IOException {
+        String folded = dependencies.substring(0, 20) + "\r\n " + dependencies.substring(20);
+        Files.writeString(
+                Files.createDirectory(folder.resolve("META-INF")).resolve("MANIFEST.MF"),
+                "Manifest-Version: 1.0\r\nDependencies: " + folded + "\r\n");
+
+        assertThat(check("").notes())
+                .filteredOn(item -> item.finding().fix().contains("deployment.broker-ear.ear.adapter"))
+                .hasSize(notes);
     }
 
     private Report check(String connector) {
