@@ -58,7 +58,10 @@ public final class UninstallCommand implements Runnable {
         }
         new Removal(target, state).run(dependents);
         reportBacklog();
-        target.report(target.isDryRun() ? "Data" : "Uninstalled", "the users and the database with its messages stay");
+        target.report("Data", "the database, its messages and the users are kept");
+        if (!target.isDryRun()) {
+            target.report("Uninstalled", "Reprise is removed from this server");
+        }
     }
 
     private void reportBacklog() {
