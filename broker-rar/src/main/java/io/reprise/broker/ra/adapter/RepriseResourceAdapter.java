@@ -6,6 +6,7 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.settings.Quantities;
 import io.reprise.broker.model.spi.EngineLocator;
+import io.reprise.broker.model.spi.artemis.GenericAcceptors;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.artemis.ArtemisServer;
 import io.reprise.broker.ra.artemis.DeclarationWatch;
@@ -121,6 +122,8 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
                     dataSources,
                     forSenders);
             Optional.ofNullable(forSenders).ifPresent(dataSource -> dataSource.start(refusal -> {}));
+            engine.whenAvailable(
+                    shared -> GenericAcceptors.of(engine.broker()).setModel(ArtemisServer::hasGenericAcceptor));
             if (wire.isEnabled()) {
                 engine.whenAvailable(shared -> executor.execute(() ->
                         shared.startListeners(() -> WireProtocols.start(engine.broker(), wire, WildFlyHost.find()))));

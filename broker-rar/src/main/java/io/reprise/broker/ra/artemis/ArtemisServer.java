@@ -121,6 +121,16 @@ public final class ArtemisServer {
         return Stream.concat(remoteConnectors().stream(), toReprise).collect(Collectors.toSet());
     }
 
+    /** Returns false while the model cannot be read. */
+    public static boolean hasGenericAcceptor(String server, String name) {
+        try {
+            return configured("server=" + server + "/acceptor")
+                    .anyMatch(acceptor -> acceptor.name().equals(name));
+        } catch (IllegalStateException unreadable) {
+            return false;
+        }
+    }
+
     private static Stream<String> names(String type) {
         return configured("server=*/" + type).map(ManagementResource::name);
     }

@@ -1,6 +1,7 @@
 package io.reprise.broker.web.management;
 
 import io.reprise.broker.model.build.BuildInfo;
+import io.reprise.broker.model.spi.artemis.GenericAcceptors;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.security.AnyVpn;
 import io.reprise.broker.web.security.RequestRoles;
@@ -62,7 +63,9 @@ public final class AboutResource extends EngineResource {
     @AnyVpn
     public Response index(@BeanParam VpnCall call, @PathParam("api") String api) {
         Map<String, Object> about = new TreeMap<>(BUILD);
-        about.put(ACCEPTORS, RequestRoles.monitorsServer() ? ArtemisAcceptors.describe() : "");
+        about.put(
+                ACCEPTORS,
+                RequestRoles.monitorsServer() ? ArtemisAcceptors.describe(GenericAcceptors.of(broker())) : "");
         return respond(call, BUILD_COLUMNS, about, call.semp().links(List.of("api", "user"), api, "about"));
     }
 

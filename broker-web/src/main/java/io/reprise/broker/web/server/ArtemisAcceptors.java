@@ -1,6 +1,7 @@
 package io.reprise.broker.web.server;
 
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.spi.artemis.GenericAcceptors;
 import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.Map;
@@ -18,27 +19,28 @@ public final class ArtemisAcceptors {
     private ArtemisAcceptors() {}
 
     /** Returns their management addresses, separated by commas, or {@code unknown} if Artemis's classes are not as expected. */
-    public static String describe() {
+    public static String describe(GenericAcceptors generic) {
         try {
-            return read();
+            return read(generic);
         } catch (ReflectiveOperationException | RuntimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "Cannot read Artemis's acceptors", e);
             return "unknown";
         }
     }
 
-    static String read() throws ReflectiveOperationException {
+    static String read(GenericAcceptors generic) throws ReflectiveOperationException {
         Set<String> addresses = new TreeSet<>();
         for (ServiceName name : ServerServices.names()) {
             if (name.getSimpleName().equals("manager")
                     && name.getCanonicalName().matches(".*activemq.*[.]jms[.]manager")) {
-                collect(name.getParent().getParent(), addresses);
+                collect(name.getParent().getParent(), generic, addresses);
             }
         }
         return String.join(",", addresses);
     }
 
-    private static void collect(ServiceName service, Set<String> addresses) throws ReflectiveOperationException {
+    private static void collect(ServiceName service, GenericAcceptors generic, Set<String> addresses)
+            throws ReflectiveOperationException {
         Object value = ServerServices.find(service.getCanonicalName());
         if (value == null) {
             return;
@@ -47,8 +49,11 @@ public final class ArtemisAcceptors {
         for (Object acceptor : (Collection<?>) get(get(server, "getConfiguration"), "getAcceptorConfigurations")) {
             if (!get(acceptor, "getFactoryClassName").toString().endsWith("InVMAcceptorFactory")) {
                 boolean http = ((Map<?, ?>) get(acceptor, "getParams")).containsKey("httpUpgradeEnabled");
-                addresses.add("/subsystem=messaging-activemq/server=" + service.getSimpleName()
-                        + (http ? "/http-acceptor=" : "/remote-acceptor=") + get(acceptor, "getName"));
+                String name = get(acceptor, "getName").toString();
+                String specific = http ? "http-acceptor" : "remote-acceptor";
+                String type = generic.contains(service.getSimpleName(), name) ? "acceptor" : specific;
+                addresses.add(
+                        "/subsystem=messaging-activemq/server=" + service.getSimpleName() + "/" + type + "=" + name);
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.reprise.broker.web.server;
 
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.spi.artemis.GenericAcceptors;
 import io.reprise.broker.model.spi.management.ServerHook;
 import io.reprise.broker.model.spi.management.ServerHooks;
 import io.reprise.broker.model.spi.management.ServerHooks.Probe;
@@ -26,7 +27,7 @@ public final class WebHooks implements ServletContextListener {
                 ServerHook.EXTERNAL_CONTEXTS,
                 VpnFactoryInjection::declareContext,
                 ServerHook.ARTEMIS_ACCEPTORS,
-                ArtemisAcceptors::read,
+                () -> ArtemisAcceptors.read(new GenericAcceptors()),
                 ServerHook.HTTP_HOST,
                 UndertowHost::probe,
                 ServerHook.HTTP2_CONNECTION,

@@ -8,6 +8,7 @@ import io.reprise.broker.it.adapter.probe.LegacyInvalid;
 import io.reprise.broker.it.adapter.probe.LegacyReader;
 import io.reprise.broker.it.adapter.probe.LegacyWorker;
 import io.reprise.broker.it.cli.Cli;
+import io.reprise.broker.it.process.FreePort;
 import io.reprise.broker.it.server.ServerConfiguration;
 import io.reprise.broker.it.server.WildFlyServer;
 import io.reprise.broker.it.suite.BrokerEar;
@@ -19,6 +20,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.jboss.as.controller.client.helpers.Operations;
+import org.jboss.dmr.ModelNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -42,10 +45,20 @@ class BesideArtemisIT {
         SuiteServer.install(server.management(), BrokerEar.file());
         application = new ProbeApplication(server::management, server.httpUri(), "legacy")
                 .deploy(ArtemisApplication.class, LegacyWorker.class, LegacyReader.class, LegacyInvalid.class);
+        addGenericAcceptor();
         server.stop();
         server.start();
         client = new RepriseClient(server.httpUri(), SuiteUsers.SUITE.name(), SuiteUsers.SUITE.password());
         await().atMost(TIMEOUT).ignoreExceptions().until(() -> client.temporaryTopicEndpoints() == 1);
+    }
+
+    private static void addGenericAcceptor() {
+        ModelNode add = Operations.createAddOperation(
+                Operations.createAddress("subsystem", "messaging-activemq", "server", "default", "acceptor", "own"));
+        add.get("factory-class").set("org.apache.activemq.artemis.core.remoting.impl.netty.NettyAcceptorFactory");
+        add.get("params", "host").set("127.0.0.1");
+        add.get("params", "port").set(Integer.toString(FreePort.any()));
+        server.management().call(add);
     }
 
     @AfterAll
@@ -59,6 +72,7 @@ class BesideArtemisIT {
 
         assertThat(cli.run("status").out().lines().filter(line -> line.endsWith(":remove")))
                 .containsExactly(
+                        "  /subsystem=messaging-activemq/server=default/acceptor=own:remove",
                         "  /subsystem=messaging-activemq/server=default/http-acceptor=http-acceptor:remove",
                         "  /subsystem=messaging-activemq/server=default/http-acceptor=http-acceptor-throughput:remove");
     }
