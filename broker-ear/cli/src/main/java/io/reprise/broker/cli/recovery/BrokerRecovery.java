@@ -172,13 +172,27 @@ final class BrokerRecovery implements Recovery {
 
     @Override
     public void report(RecoveryPlan plan, boolean wait) throws InterruptedException {
-        String result = wait ? result(awaitEnd()) : plan.resumed();
+        String result = wait ? result(awaitEnd()) : started(status(), plan);
         session.print(
                 Fields.array(
                         session.printsJson()
                                 ? new UnorderedProgress(session, replays.endpoints(), plan).states()
                                 : List.of()),
                 result);
+    }
+
+    /** The redo may still wait for its application or a consumer. */
+    private String started(JsonObject status, RecoveryPlan plan) {
+        if (Set.of("complete", "incomplete").contains(state(status))) {
+            return plan.resumed();
+        }
+        if (!state(status).equals("redoing")) {
+            throw unexpected(status);
+        }
+        return reason(status).isEmpty()
+                ? plan.resumed()
+                : plan.withTotal(
+                        "The recovery continues; see " + session.mention("recovery list") + ". " + reason(status));
     }
 
     /** What the plan showed as missing is no failure. */

@@ -5,7 +5,9 @@ import io.reprise.broker.cli.connection.Session;
 import io.reprise.broker.cli.endpoint.Endpoint;
 import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
+import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.cli.terminal.SuggestedCommand;
+import io.reprise.broker.cli.terminal.Terminal;
 import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.util.HashMap;
@@ -86,7 +88,7 @@ public final class RecoverCommand implements Callable<Integer> {
             description = "How long to wait for open transactions, and for the application to stop. Default: 1m.")
     Duration timeout = Pause.DEFAULT_LIMIT;
 
-    @Option(names = "--no-wait", description = "Return as soon as delivery has resumed.")
+    @Option(names = "--no-wait", description = "Return as soon as the recovery continues by itself.")
     boolean noWait;
 
     private final Session session;
@@ -116,7 +118,7 @@ public final class RecoverCommand implements Callable<Integer> {
             session.confirm("Delivery from " + Endpoint.names(endpoints) + " stops until the database is restored.");
             recovery.stop();
         }
-        plan = restoreAndRedo(recovery);
+        plan = restoreAndRedo(recovery, !restored && session.asks() ? plan : null);
         if (!pauseOnly) {
             recovery.report(plan, !noWait);
             RemainingWork remaining = new RemainingWork(session, endpoints);
@@ -195,9 +197,12 @@ public final class RecoverCommand implements Callable<Integer> {
         return rest;
     }
 
-    /** A failure leaves delivery stopped, because the database may be half restored. */
-    private RecoveryPlan restoreAndRedo(Recovery recovery) throws InterruptedException {
-
+    /**
+     * A failure leaves delivery stopped, because the database may be half restored.
+     *
+     * @param shown the plan to which the user has agreed, if any
+     */
+    private RecoveryPlan restoreAndRedo(Recovery recovery, @Nullable RecoveryPlan shown) throws InterruptedException {
         String next = "Delivery stays stopped. Restore the database, and then run: " + continuation();
         try {
             recovery.awaitDrained(timeout);
@@ -207,16 +212,25 @@ public final class RecoverCommand implements Callable<Integer> {
         try {
             RecoveryPlan plan = requireNoGap(recovery.plan());
             if (pauseOnly) {
-                plan.print(session);
+                session.print(Fields.array(plan.dryRuns()), () -> describe(plan, shown));
                 session.terminal().note(next);
             } else {
-                plan.describe(session.printsJson() ? session.terminal().aside() : session.terminal());
+                describe(plan, shown);
                 awaitRestore();
                 recovery.redo();
             }
             return plan;
         } catch (CommandFailure failure) {
             throw failure.followedBy(next);
+        }
+    }
+
+    private void describe(RecoveryPlan plan, @Nullable RecoveryPlan shown) {
+        Terminal terminal = session.printsJson() ? session.terminal().aside() : session.terminal();
+        if (shown == null) {
+            plan.describe(terminal);
+        } else {
+            plan.describeChangesSince(shown, terminal);
         }
     }
 

@@ -7,6 +7,7 @@ import io.reprise.broker.cli.terminal.Table;
 import io.reprise.broker.cli.terminal.Terminal;
 import jakarta.json.JsonObject;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What a recovery would redo.
@@ -23,7 +24,11 @@ record RecoveryPlan(List<JsonObject> dryRuns, List<String> gaps, List<String> wa
     }
 
     String resumed() {
-        return "Delivery has resumed. Messages to redo: " + total() + ".";
+        return withTotal("Delivery has resumed.");
+    }
+
+    String withTotal(String state) {
+        return state + " Messages to redo: " + total() + ".";
     }
 
     static String ended(boolean isComplete, long redone) {
@@ -36,13 +41,30 @@ record RecoveryPlan(List<JsonObject> dryRuns, List<String> gaps, List<String> wa
     }
 
     void describe(Terminal terminal) {
+        printCounts(terminal);
+        sentences().forEach(terminal::line);
+    }
+
+    /** Leaves out what the user has read already. */
+    void describeChangesSince(RecoveryPlan shown, Terminal terminal) {
+        if (!dryRuns.equals(shown.dryRuns)) {
+            terminal.line("The counts changed before delivery stopped:");
+            printCounts(terminal);
+        }
+        List<String> known = shown.sentences().toList();
+        sentences().filter(sentence -> !known.contains(sentence)).forEach(terminal::line);
+    }
+
+    private Stream<String> sentences() {
+        return Stream.concat(gaps.stream(), warnings.stream());
+    }
+
+    private void printCounts(Terminal terminal) {
         new Table()
                 .column("ENDPOINT", Endpoint::nameIn)
                 .column("TO REDO", "matchingMsgCount")
                 .column("WAITING", "keptMsgCount")
                 .column("MISSING", "missingMsgCount")
                 .print(dryRuns, terminal);
-        gaps().forEach(terminal::line);
-        warnings.forEach(terminal::line);
     }
 }
