@@ -365,7 +365,9 @@ public final class EngineBroker implements BrokerSpi {
             scheduleConnect(RETRY_MILLIS);
             return;
         }
-        if (routes != null && !closed.get()) {
+        ClusterRoutes cluster = routes;
+        if (cluster != null && !closed.get()) {
+            cluster.beginWarmUp();
             vpns.warmUp(); // before the node joins, and can be chosen as an owner
         }
         joinAndOpen(otherVpns);

@@ -124,6 +124,11 @@ public final class ClusterRoutes implements Routes, Membership {
         });
     }
 
+    /** Records that the node has its database, and prepares for a takeover before it joins. */
+    public void beginWarmUp() {
+        joinProblem = "it is warming up, which takes a few seconds";
+    }
+
     /** Joins the cluster, or records why that failed. Returns false if it is to be tried again. */
     public synchronized boolean tryJoin(Supplier<String> databaseId) {
         if (state != State.JOINING) {
