@@ -36,8 +36,14 @@ record DeployedBeans(Activations activations, DeactivatedBeans deactivated) {
                 bean.className(),
                 source.vpnName(),
                 source.kind(),
-                source.source() == ResolvedDestination.Source.ENDPOINT ? source.endpointName() : "",
+                source.source() == ResolvedDestination.Source.ENDPOINT ? source.endpointName() : liveName(bean),
                 bean.resources().distinct().sorted().toList());
+    }
+
+    private static String liveName(BeanProfile bean) {
+        return bean.settings().flow().live().filter(live -> live.mirror()).isPresent()
+                ? DeployedApplication.Bean.MIRROR
+                : "";
     }
 
     private static DeployedApplication.Bean withDataSourcesOnly(

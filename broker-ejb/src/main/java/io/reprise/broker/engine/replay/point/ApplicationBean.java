@@ -17,12 +17,14 @@ import java.util.stream.Collectors;
  *
  * @param endpoint empty unless it is known to consume a durable endpoint of this VPN
  * @param known whether it has been active since it was deployed. Otherwise it can consume any endpoint
+ * @param mirror whether it mirrors snapshots, and so refills its table whenever it starts
  */
 public record ApplicationBean(
         String application,
         String className,
         Optional<EndpointConfig> endpoint,
         boolean known,
+        boolean mirror,
         Set<String> dataSources) {
     /** Returns one for each bean and endpoint. A bean that only some nodes have activated counts as active. */
     public static List<ApplicationBean> allOf(VpnCore core, NodeApplications.Answers nodes) {
@@ -34,9 +36,10 @@ public record ApplicationBean(
                         found.className(),
                         endpointOf(core, found),
                         !found.vpnName().isEmpty(),
+                        found.endpointName().equals(DeployedApplication.Bean.MIRROR),
                         new TreeSet<>());
                 String key =
-                        bean.label() + bean.endpoint.map(EndpointConfig::label).orElse("");
+                        bean.label() + bean.endpoint.map(EndpointConfig::label).orElse("") + bean.mirror;
                 beans.computeIfAbsent(key, absent -> bean).dataSources.addAll(found.dataSources());
             }
         }
@@ -71,6 +74,9 @@ public record ApplicationBean(
 
     /** Says why a recovery without its endpoint does not redo its work. */
     public String describeOmission() {
+        if (mirror) {
+            return "Bean " + label() + " is a mirror, and the recovery does not restart its application.";
+        }
         if (!known) {
             return "Bean " + label()
                     + " has not been active on this broker since it was deployed, so its endpoint is unknown. Its work is redone only if that endpoint is recovered.";

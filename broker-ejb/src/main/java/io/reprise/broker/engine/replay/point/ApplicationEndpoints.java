@@ -39,7 +39,7 @@ final class ApplicationEndpoints {
                 names,
                 ChosenEndpoints.without(core, endpoints, others.leftOutQueues()),
                 beans.stream()
-                        .filter(bean -> bean.endpoint().isEmpty())
+                        .filter(bean -> bean.endpoint().isEmpty() && !bean.mirror())
                         .map(ApplicationBean::describeOmission)
                         .toList());
     }

@@ -23,6 +23,9 @@ import java.util.stream.Stream;
 
 /** Finds what the deployed applications put at risk in a recovery: one that is not restarted, and a bean whose work is not redone. */
 final class ApplicationRisks {
+    private static final String REFILL =
+            "If its table is in the restored database, restart it after the restore, to refill the table.";
+
     private final VpnCore core;
     private final NodeApplications.Answers nodes;
     private final List<EndpointConfig> endpoints;
@@ -95,14 +98,16 @@ final class ApplicationRisks {
     /** Lists the beans that are known to have been idle last. */
     private List<RecoveryRisk> losses(Stream<ApplicationBean> candidates, Set<Long> workedIds) {
         return candidates
-                .filter(bean -> !isRecovered(bean))
+                .filter(bean -> !isRecovered(bean) && !isRefilled(bean))
                 .sorted(Comparator.comparing(
                                 (ApplicationBean bean) -> bean.endpoint().isPresent() && !hasWorked(bean, workedIds))
                         .thenComparing(bean -> !sharesDataSource(bean))
                         .thenComparing(bean -> !hasWorked(bean, workedIds)))
                 .flatMap(bean -> describeLoss(bean, workedIds)
                         .map(loss -> new RecoveryRisk(
-                                RecoveryRisk.Kind.UNRECOVERED_BEAN, bean.label(), bean.describeOmission() + " " + loss))
+                                RecoveryRisk.Kind.UNRECOVERED_BEAN,
+                                bean.label(),
+                                bean.describeOmission() + " " + (bean.mirror() ? REFILL : loss)))
                         .stream())
                 .toList();
     }
@@ -165,6 +170,11 @@ final class ApplicationRisks {
                 .filter(dataSources::contains)
                 .findFirst()
                 .map(name -> "It also uses " + name + ", so its rows since the backup can be lost.");
+    }
+
+    /** If the restart fails, that is a risk of its own. */
+    private boolean isRefilled(ApplicationBean bean) {
+        return bean.mirror() && freshStart.applications().contains(bean.application());
     }
 
     private boolean isRecovered(ApplicationBean bean) {

@@ -257,6 +257,25 @@ class FreshStartTest extends RecoveryFixture {
     }
 
     @Test
+    void aMirrorIsAtRiskOnlyIfItsApplicationIsNotRestarted() {
+        DeployedApplication.Bean mirror = new DeployedApplication.Bean(
+                "Prices", VPN, EndpointKind.TOPIC_ENDPOINT, DeployedApplication.Bean.MIRROR, List.of("Shop"));
+        server().deploy("shop.war", bean("Orders", "q", "Shop"), mirror);
+        server().deploy("board.war", mirror);
+        points().create(pointOf("shop.war"));
+
+        RecoveryPreview plan =
+                recoveries().preview(new RecoveryRequest("app", EndpointNames.ALL, RecoveryOptions.DEFAULT));
+
+        assertThat(points().preview(List.of("shop"), EndpointNames.ALL).warnings())
+                .isEmpty();
+        assertThat(plan.risks()).singleElement().satisfies(risk -> {
+            assertThat(risk.subject()).isEqualTo("Prices of board.war");
+            assertThat(risk.text()).contains("is a mirror", "restart").doesNotContain("lost");
+        });
+    }
+
+    @Test
     void refusesAPointWhoseEndpointsAreUnknownOrNotPaused() {
         server().deploy("shop.ear");
         String pause = points().pause(EndpointNames.ofQueues("q"), Duration.ofMinutes(1))
