@@ -1,13 +1,21 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.consumer.Outcome;
+import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.delivery.DeliveryFailure.Cause;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.ra.jms.ExceptionChains;
 import jakarta.resource.ResourceException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.List;
 
-/** Describes the bean's own exception, without the container's wrappers. */
+/** Describes why a delivery has failed: the bean's own exception without the container's wrappers, or the broker's refusal. */
 final class BeanFailures {
+    private static final Logger LOG = SafeLogger.of(BeanFailures.class);
 
     private static final List<String> BEAN_WRAPPERS = List.of("jakarta.ejb.");
     private static final List<String> COMMIT_WRAPPERS =
@@ -34,5 +42,18 @@ final class BeanFailures {
                         each.exceptionClass().equals(RollbackCause.EXCEPTION_CLASS) ? each.message() : "",
                         ""))
                 .toList());
+    }
+
+    /** Fails deliveries whose acknowledgement is not known to be stored. That has no effect if it is. */
+    static void failUnacknowledged(CreditReceiver receiver, List<Delivery> deliveries, BrokerException cause) {
+        String subject = deliveries.size() == 1
+                ? "message " + deliveries.get(0).msgId() + " was"
+                : deliveries.size() + " messages were";
+        LOG.log(Level.WARNING, subject + " not acknowledged and will be redelivered: " + cause.getMessage());
+        DeliveryFailure failure = describe(cause);
+        for (Delivery delivery : deliveries) {
+            delivery.recordFailure(failure);
+            receiver.settle(delivery.token(), Outcome.FAIL);
+        }
     }
 }

@@ -1,7 +1,9 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.publish.WorkUnit;
 import java.time.InstantSource;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Moving averages of how long a bean's sessions wait for commits, and of how long they do anything else. Thread-safe. */
 final class CommitTimes {
@@ -22,7 +24,40 @@ final class CommitTimes {
         ACKNOWLEDGES,
         SENDS,
         /** Also the work of another resource, with XA or in a shared transaction. */
-        USES_DATABASE
+        USES_DATABASE,
+        /** Only the broker's work, but the session keeps its turn for the application's synchronizations. */
+        CALLS_APPLICATION;
+
+        static Kind of(WorkUnit work) {
+            return work.publishes().isEmpty() ? ACKNOWLEDGES : SENDS;
+        }
+    }
+
+    /** Measures one session's commits. Used by one thread at a time. */
+    final class Timer {
+        private @Nullable Kind committing;
+        private long startMillis;
+        private long previousEndMillis = clock.millis();
+
+        private Timer() {}
+
+        /** Does nothing if an earlier phase of this commit has started it. */
+        void start(Kind kind) {
+            if (committing == null) {
+                committing = kind;
+                startMillis = clock.millis();
+            }
+        }
+
+        /** Does nothing if the delivery had no commit. */
+        void stop() {
+            if (committing != null) {
+                long endMillis = clock.millis();
+                record(committing, previousEndMillis, startMillis, endMillis);
+                previousEndMillis = endMillis;
+                committing = null;
+            }
+        }
     }
 
     record Waiting(Kind kind, int percent) {}
@@ -31,12 +66,12 @@ final class CommitTimes {
         this.clock = clock;
     }
 
-    long nowMillis() {
-        return clock.millis();
+    Timer newTimer() {
+        return new Timer();
     }
 
     /** Records a commit that has just ended, and the end of its session's commit before it. */
-    synchronized void record(Kind kind, long previousEndMillis, long startMillis, long endMillis) {
+    private synchronized void record(Kind kind, long previousEndMillis, long startMillis, long endMillis) {
         samples = Math.min(samples + 1, WINDOW);
         waitMillis += (Math.max(0, endMillis - startMillis) - waitMillis) / samples;
         // Limited, so that the idle time before a backlog is soon forgotten.

@@ -23,7 +23,7 @@ final class CommitWait {
     static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     /** The property with a message's group or partition key [JMS 3.1 §3.5.9]. */
-    static final String GROUP_ID = "JMSXGroupID";
+    private static final String GROUP_ID = "JMSXGroupID";
 
     private final FlowCommits commits;
     private final ConsumerFlow flow;

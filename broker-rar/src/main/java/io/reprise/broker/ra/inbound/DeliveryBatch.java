@@ -158,7 +158,7 @@ final class DeliveryBatch implements BeanEndpoint.Messages, AutoCloseable {
     private boolean mayHaveFailedUncounted() {
         return mayGrow()
                 || session.bean().outcomes().expectsUncountedFailures()
-                || session.settlement().runAhead().repeatsUncounted();
+                || session.settlement().runAhead().order().repeatsUncounted();
     }
 
     private boolean mayGrow() {

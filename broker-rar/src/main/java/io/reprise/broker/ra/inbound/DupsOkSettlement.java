@@ -87,7 +87,7 @@ final class DupsOkSettlement implements Settlement {
             outcome = access.vpn().submit(batch);
             submittedBatch = batch;
         } catch (BrokerException e) {
-            AutoSettlement.failUnacknowledged(receiver, batch.acknowledgements(), e);
+            BeanFailures.failUnacknowledged(receiver, batch.acknowledgements(), e);
         }
     }
 
@@ -100,7 +100,7 @@ final class DupsOkSettlement implements Settlement {
             try {
                 pending.await().orThrow();
             } catch (BrokerException e) {
-                AutoSettlement.failUnacknowledged(receiver, batch.acknowledgements(), e);
+                BeanFailures.failUnacknowledged(receiver, batch.acknowledgements(), e);
             }
         }
     }

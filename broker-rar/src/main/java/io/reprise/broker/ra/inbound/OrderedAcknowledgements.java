@@ -15,16 +15,20 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a bean's only session run ahead of its acknowledgements, in order. One commit is submitted at a time, and the acknowledgements behind
- * it form the next. So none is stored unless all before it are, on whichever node and release owns the VPN.
+ * Lets a bean's only session run ahead of its acknowledgements, in order.
  *
- * <p>If a commit fails, its messages and all later ones return uncounted, as suspects. That includes the one that the bean has or gets next.
- * They come again in order, and each then waits for its own commit. Work that sends messages never runs ahead, because the
- * broker could refuse it after JTA has reported its commit.
+ * <ol>
+ *   <li>A finished delivery's acknowledgement is collected. Work that sends messages never is, because the broker could refuse it after JTA has
+ *       reported its commit.
+ *   <li>One commit is submitted at a time, and the acknowledgements behind it form the next. So none is stored unless all before it are, on
+ *       whichever node and release owns the VPN.
+ *   <li>If a commit fails, its messages and all later ones return uncounted, as suspects. That includes the one that the bean has or gets next.
+ *   <li>They come again in order, and each then waits for its own commit.
+ * </ol>
  *
  * <p>Thread-safe. The committer never takes its monitor.
  */
-final class OrderedAcknowledgements implements RunAhead {
+final class OrderedAcknowledgements implements BackgroundCommits, CommitOrder {
     private static final Logger LOG = SafeLogger.of(OrderedAcknowledgements.class);
 
     private final CreditReceiver receiver;
@@ -63,7 +67,7 @@ final class OrderedAcknowledgements implements RunAhead {
     }
 
     @Override
-    public boolean tryCommit(WorkUnit work) {
+    public boolean takeOver(WorkUnit work) {
         if (!work.publishes().isEmpty() || !work.acknowledgements().stream().allMatch(RunAhead::mayPass)) {
             return false;
         }
@@ -180,7 +184,7 @@ final class OrderedAcknowledgements implements RunAhead {
     private void interrupt(List<Delivery> failed, BrokerException cause) {
         interrupted = true;
         if (cause.code() == ErrorCode.OUTCOME_UNKNOWN) {
-            AutoSettlement.failUnacknowledged(receiver, failed, cause);
+            BeanFailures.failUnacknowledged(receiver, failed, cause);
         } else {
             LOG.log(
                     Level.WARNING,

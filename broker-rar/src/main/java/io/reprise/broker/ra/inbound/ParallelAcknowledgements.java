@@ -10,10 +10,16 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 
 /**
- * Lets one of several sessions without a transaction go on as soon as it has submitted an acknowledgement. Such a bean keeps no order,
- * so a failed acknowledgement affects only its own message. Thread-safe.
+ * Lets one of several sessions without a transaction run ahead of its acknowledgements.
+ *
+ * <ol>
+ *   <li>A finished delivery's acknowledgement is submitted at once, and the session goes on.
+ *   <li>If the commit fails, that delivery fails, and its attempt counts. Such a bean keeps no order, so no other message is affected.
+ * </ol>
+ *
+ * <p>Thread-safe.
  */
-final class ParallelAcknowledgements implements RunAhead {
+final class ParallelAcknowledgements implements BackgroundCommits {
     private final CreditReceiver receiver;
     private final VpnAccess access;
     private final UnconfirmedLimit limit;
@@ -36,7 +42,7 @@ final class ParallelAcknowledgements implements RunAhead {
     }
 
     @Override
-    public boolean tryCommit(WorkUnit work) {
+    public boolean takeOver(WorkUnit work) {
         UnconfirmedLimit.Share share = work.acknowledgements().stream().allMatch(ParallelAcknowledgements::mayPass)
                 ? limit.tryAcquire(work)
                 : null;
@@ -51,7 +57,7 @@ final class ParallelAcknowledgements implements RunAhead {
 
     /** The engine would give this session the next message of the group or partition, which must not overtake a failed acknowledgement. */
     private static boolean mayPass(Delivery delivery) {
-        return RunAhead.mayPass(delivery) && !delivery.message().properties().containsKey(CommitWait.GROUP_ID);
+        return RunAhead.mayPass(delivery) && !delivery.message().properties().containsKey("JMSXGroupID");
     }
 
     @Override
@@ -95,7 +101,7 @@ final class ParallelAcknowledgements implements RunAhead {
     private void failIfNotStored(UnconfirmedCommit commit) {
         BrokerException failure = commit.failure();
         if (failure != null && unconfirmed.remove(commit)) {
-            AutoSettlement.failUnacknowledged(receiver, commit.deliveries(), failure);
+            BeanFailures.failUnacknowledged(receiver, commit.deliveries(), failure);
         }
     }
 }

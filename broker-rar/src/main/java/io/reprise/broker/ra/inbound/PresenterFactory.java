@@ -151,26 +151,27 @@ final class PresenterFactory {
     }
 
     private RunAhead runAhead(CreditReceiver receiver, SessionTurns.Seat seat, FlowContext flow) {
-        return new TimedRunAhead(chooseRunAhead(receiver, seat, flow), commitTimes);
-    }
-
-    private RunAhead chooseRunAhead(CreditReceiver receiver, SessionTurns.Seat seat, FlowContext flow) {
+        CommitTimes.Timer timer = commitTimes.newTimer();
         if (settings.unconfirmed().maxMessages() == 0) {
-            return RunAhead.NONE;
+            return RunAhead.never(timer);
         }
         StopTimeout stopTimeout = new StopTimeout(settings.stopTimeout(), environment.clock());
         if (settings.maxSession() == 1) {
-            return new OrderedAcknowledgements(
-                    receiver, flow.vpn(), flow.unconfirmed(), environment.shortTasks(), stopTimeout);
+            return RunAhead.inOrder(
+                    new OrderedAcknowledgements(
+                            receiver, flow.vpn(), flow.unconfirmed(), environment.shortTasks(), stopTimeout),
+                    timer);
         }
         if (!transacted) {
-            return new ParallelAcknowledgements(
-                    receiver, flow.vpn(), flow.unconfirmed(), environment.shortTasks(), stopTimeout);
+            return RunAhead.inParallel(
+                    new ParallelAcknowledgements(
+                            receiver, flow.vpn(), flow.unconfirmed(), environment.shortTasks(), stopTimeout),
+                    timer);
         }
         // Each spare session would add its own consumerMaxRate.
         return settings.maxRatePerSecond() > 0
-                ? RunAhead.NONE
-                : new TurnHandover(seat, flow.unconfirmed(), this::mustKeepTurn);
+                ? RunAhead.never(timer)
+                : RunAhead.withSpareSessions(new TurnHandover(seat, flow.unconfirmed(), this::mustKeepTurn), timer);
     }
 
     /** A bean that sets {@code maxUnconfirmedMessages} itself accepts that {@code maxSession} does not limit what runs after a commit. */

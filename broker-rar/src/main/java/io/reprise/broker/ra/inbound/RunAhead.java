@@ -1,15 +1,45 @@
 package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.publish.WorkUnit;
-import java.util.List;
+import java.time.InstantSource;
+import org.jspecify.annotations.Nullable;
 
 /**
- * How a bean gets its next message before a session's last one is on disk [ADR 57]. With the default methods, the session waits for each
- * commit. Called by the session's thread.
+ * How a bean gets its next message before a session's last one is on disk [ADR 57]. There are four ways of committing, one for each factory
+ * method. A way lacks the parts that it does not need. Used by the session's thread.
+ *
+ * @param background stores a finished delivery while the session goes on
+ * @param order keeps later deliveries behind those that are stored in the background
+ * @param handover lets another session call the bean while this one waits
  */
-interface RunAhead {
-    RunAhead NONE = new RunAhead() {};
+record RunAhead(
+        BackgroundCommits background,
+        CommitOrder order,
+        @Nullable TurnHandover handover,
+        CommitTimes.Timer timer) {
+
+    /** For a settlement that commits in its own way, and so never starts the timer. */
+    static final RunAhead NONE = never(new CommitTimes(InstantSource.system()).newTimer());
+
+    /** The session waits for each commit. */
+    static RunAhead never(CommitTimes.Timer timer) {
+        return new RunAhead(BackgroundCommits.NONE, CommitOrder.NONE, null, timer);
+    }
+
+    /** For a bean's only session, with or without a transaction. */
+    static RunAhead inOrder(OrderedAcknowledgements acknowledgements, CommitTimes.Timer timer) {
+        return new RunAhead(acknowledgements, acknowledgements, null, timer);
+    }
+
+    /** For one of several sessions without a transaction. */
+    static RunAhead inParallel(ParallelAcknowledgements acknowledgements, CommitTimes.Timer timer) {
+        return new RunAhead(acknowledgements, CommitOrder.NONE, null, timer);
+    }
+
+    /** For one of several sessions with a transaction. */
+    static RunAhead withSpareSessions(TurnHandover handover, CommitTimes.Timer timer) {
+        return new RunAhead(BackgroundCommits.NONE, CommitOrder.NONE, handover, timer);
+    }
 
     /**
      * Whether the bean may get another message before this one's commit has ended. A repeated or suspect delivery can be a last attempt, which
@@ -19,40 +49,19 @@ interface RunAhead {
         return delivery.deliveryCount() == 1 && !delivery.doubted() && delivery.replay() == 0;
     }
 
-    /** Returns false if a transaction's first delivery must be released, because earlier messages have returned to the endpoint. */
-    default boolean admitsNext() {
-        return true;
+    /** Called before a delivery is failed, so that the engine learns of successes and failures in their order. */
+    void beforeFailure() {
+        background.beforeFailure();
+        if (handover != null) {
+            handover.beforeFailure();
+        }
     }
 
-    /** Offers the work of a finished delivery. Returns true if this takes its commit over, and false if the caller must commit it. */
-    default boolean tryCommit(WorkUnit work) {
-        return false;
+    /** Called when a delivery is settled, whatever its outcome. */
+    void deliveryEnded() {
+        if (handover != null) {
+            handover.transactionEnded();
+        }
+        timer.stop();
     }
-
-    /** Waits for the work that must be stored before the current delivery. If it returns false, pass the delivery to {@link #repeat}. */
-    default boolean awaitPredecessors() {
-        return true;
-    }
-
-    /** Called before a delivery is failed. Waits for the session's unconfirmed work, so that the engine learns of those successes first. */
-    default void beforeFailure() {}
-
-    /** Returns deliveries uncounted, because an earlier commit has failed. */
-    default void repeat(List<Delivery> deliveries) {
-        throw new IllegalStateException("No delivery depends on an earlier one");
-    }
-
-    /** Whether deliveries can come again without a counted attempt. */
-    default boolean repeatsUncounted() {
-        return false;
-    }
-
-    default void transactionEnded() {}
-
-    /** Whether {@link #close} may have to wait for a commit. Any thread. */
-    default boolean hasUnconfirmed() {
-        return false;
-    }
-
-    default void close() {}
 }

@@ -85,7 +85,7 @@ final class SessionDelivery implements ConsumerHandler {
             return;
         }
         seat.setIdle(false);
-        if (!runAhead.admitsNext()) {
+        if (!runAhead.order().admitsNext()) {
             receiver.settle(delivery.token(), Outcome.RELEASE);
             request();
             return;
@@ -97,7 +97,7 @@ final class SessionDelivery implements ConsumerHandler {
         } catch (RuntimeException e) {
             onError(e);
         } finally {
-            runAhead.transactionEnded();
+            runAhead.deliveryEnded();
             continueAfter(pause);
         }
     }
@@ -195,7 +195,7 @@ final class SessionDelivery implements ConsumerHandler {
                 return;
             }
         }
-        if (runAhead.hasUnconfirmed()) {
+        if (runAhead.background().hasUnconfirmed()) {
             executor.execute(this::closeAfterCommits); // the caller may be an administrator, who must not wait
         } else {
             close();

@@ -50,6 +50,6 @@ interface Settlement {
 
     /** Called once, when the session closes. */
     default void close() {
-        runAhead().close();
+        runAhead().background().close();
     }
 }

@@ -2,6 +2,7 @@ package io.reprise.broker.ra.inbound;
 
 import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.ra.environment.AdapterExecutor;
 import io.reprise.broker.ra.shared.SharedDataSource;
@@ -172,7 +173,7 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
 
     private DeliveryOutcome settleRollback(List<Delivery> ended, DeliveryAttempt attempt, boolean uncounted) {
         if (followsFailure) {
-            runAhead.repeat(ended);
+            runAhead.order().repeat(ended);
             return DeliveryOutcome.BATCH_FAILED;
         }
         runAhead.beforeFailure();
@@ -182,12 +183,31 @@ final class TransactedSettlement implements Settlement, BranchParticipant {
     /** A transaction that has also received messages from a consumer of its own commits as usual. */
     @Override
     public boolean takeOverCommit(Branch own) {
-        return own.unit().acknowledgements().size() == deliveries.size() && runAhead.tryCommit(own.unit());
+        WorkUnit work = own.unit();
+        if (work.acknowledgements().size() != deliveries.size()) {
+            runAhead.timer().start(CommitTimes.Kind.SENDS);
+            return false;
+        }
+        TurnHandover handover = runAhead.handover();
+        if (handover != null && handover.needsTurn()) {
+            runAhead.timer().start(CommitTimes.Kind.CALLS_APPLICATION);
+            return false;
+        }
+        runAhead.timer().start(CommitTimes.Kind.of(work));
+        if (handover != null) {
+            handover.giveUpTurn(work);
+        }
+        return runAhead.background().takeOver(work);
+    }
+
+    @Override
+    public void beginJointCommit() {
+        runAhead.timer().start(CommitTimes.Kind.USES_DATABASE);
     }
 
     @Override
     public boolean awaitPredecessors() {
-        followsFailure = followsFailure || !runAhead.awaitPredecessors();
+        followsFailure = followsFailure || !runAhead.order().awaitPredecessors();
         return !followsFailure;
     }
 

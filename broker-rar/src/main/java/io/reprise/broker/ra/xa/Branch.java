@@ -215,6 +215,12 @@ public final class Branch {
         return participants().stream().anyMatch(participant -> participant.takeOverCommit(this));
     }
 
+    /** Like {@link #awaitPredecessors}, for a commit together with another resource. */
+    boolean beginJointCommit() {
+        participants().forEach(BranchParticipant::beginJointCommit);
+        return awaitPredecessors();
+    }
+
     /** Called before the first write. Returns false, and marks an active branch for rollback, if it must not commit. */
     boolean awaitPredecessors() {
         boolean mayCommit = participants().stream().allMatch(BranchParticipant::awaitPredecessors);

@@ -70,7 +70,7 @@ record BranchCompleter(VpnAccess access, boolean waitsInOutage) {
 
     /** Starts the prepare of an active branch. {@link #prepare} or {@link #confirmPrepare} reports the outcome. */
     void startPrepare(Branch branch, Xid xid) {
-        if (branch.awaitPredecessors() && branch.beginDecision(Set.of(BranchState.ACTIVE)) == BranchState.ACTIVE) {
+        if (branch.beginJointCommit() && branch.beginDecision(Set.of(BranchState.ACTIVE)) == BranchState.ACTIVE) {
             branch.leaveStarted(BranchState.PREPARING, submitToEngine(vpn -> vpn.submitPrepare(xid, branch.unit())));
         }
     }
@@ -100,7 +100,7 @@ record BranchCompleter(VpnAccess access, boolean waitsInOutage) {
         if (isInSlot(branch)) {
             return XAResource.XA_RDONLY;
         }
-        branch.awaitPredecessors();
+        branch.beginJointCommit();
         beginFirstPhase(branch, BEFORE_VOTE);
         if (branch.unit().isEmpty()) {
             branch.settle(BranchState.COMMITTED);

@@ -27,6 +27,9 @@ public interface BranchParticipant {
         return false;
     }
 
+    /** Called, possibly more than once, before a branch commits together with another resource: with XA, or in a shared transaction. */
+    default void beginJointCommit() {}
+
     /** Waits for earlier work that must be stored before the joined branch is. Returns false if that branch must roll back instead. */
     default boolean awaitPredecessors() {
         return true;

@@ -53,7 +53,7 @@ public final class SharedCommit implements Synchronization {
         writer.requireCommitAllowed();
         if (!writer.isEnlisted()
                 || couldBeMisinformed()
-                || !branch.awaitPredecessors()
+                || !branch.beginJointCommit()
                 || branch.beginDecision(Set.of(BranchState.ACTIVE)) != BranchState.ACTIVE) {
             return;
         }
