@@ -148,7 +148,9 @@ public final class BeanAdvice {
     private static List<String> remedies(BeanProfile bean, CommitTimes.Kind kind) {
         ActivationSettings.Delivery settings = bean.settings().delivery();
         boolean usesDatabase = kind == CommitTimes.Kind.USES_DATABASE;
-        boolean canRunAhead = !usesDatabase && (kind == CommitTimes.Kind.ACKNOWLEDGES || bean.sessions() > 1);
+        boolean callsApplication = kind == CommitTimes.Kind.CALLS_APPLICATION;
+        boolean canRunAhead =
+                !usesDatabase && !callsApplication && (kind == CommitTimes.Kind.ACKNOWLEDGES || bean.sessions() > 1);
         List<String> remedies = new ArrayList<>();
         if (canRunAhead && settings.unconfirmed().maxMessages() == 0) {
             remedies.add(ActivationProperty.MAX_UNCONFIRMED_MESSAGES.key());
@@ -158,6 +160,10 @@ public final class BeanAdvice {
         }
         if (!canRunAhead && settings.maxMessagesPerTransaction() == 1) {
             remedies.add(ActivationProperty.MAX_MESSAGES_PER_TRANSACTION.key());
+        }
+        if (callsApplication) {
+            remedies.add(ActivationProperty.MAX_UNCONFIRMED_MESSAGES.key()
+                    + ", which lets more than maxSession of its observers and synchronizations run at once");
         }
         return settings.maxRatePerSecond() > 0 ? List.of() : remedies;
     }

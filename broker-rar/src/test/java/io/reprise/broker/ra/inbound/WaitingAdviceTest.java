@@ -24,6 +24,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -77,6 +78,30 @@ class WaitingAdviceTest {
                 .hasSize(remedy == null ? 0 : 1)
                 .allSatisfy(advice -> assertThat(advice.detail())
                         .matches("It has a backlog, and spends \\d\\d% of its time waiting for commits. " + remedy));
+    }
+
+    /** The second session waits in its first call, so that the clock has only the first one's commits. */
+    @Test
+    void aBeanThatKeepsItsTurnForASynchronizationLearnsWhatRunningAheadWouldChange() throws Exception {
+        fillQueue(1200);
+        engine.store(Broker.DEFAULT_VPN).onAppend(entry -> clock.advance(Duration.ofMillis(9)));
+        AtomicInteger calls = new AtomicInteger();
+        BeanAdvice.register(engine.broker());
+        adapter.deploy(true, Map.of("destinationLookup", "q", "maxSession", "2"), message -> {
+            ThreadedAdapter.afterTransaction(() -> {});
+            int call = calls.incrementAndGet();
+            if (call == 1 || call == CALLS) {
+                Latches.await(finish);
+            }
+        });
+        soon().until(() -> calls.get() == CALLS);
+
+        assertThat(Checklist.of(engine.broker()).runForVpn(Broker.DEFAULT_VPN))
+                .filteredOn(advice -> advice.code() == AdviceCode.BEAN_WAITS_FOR_COMMITS)
+                .singleElement()
+                .satisfies(advice -> assertThat(advice.detail())
+                        .endsWith("Set maxMessagesPerTransaction or maxUnconfirmedMessages, which lets more than"
+                                + " maxSession of its observers and synchronizations run at once."));
     }
 
     private void fillQueue(int messages) {
