@@ -1,22 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
 import static io.reprise.broker.ra.inbound.ActivationProperty.*;
-import static io.reprise.broker.ra.inbound.ActivationProperty.CONSUMER_MAX_RATE;
-import static io.reprise.broker.ra.inbound.ActivationProperty.FAILURE_PAUSE_INTERVAL;
-import static io.reprise.broker.ra.inbound.ActivationProperty.MAX_MESSAGES_PER_TRANSACTION;
-import static io.reprise.broker.ra.inbound.ActivationProperty.MAX_REDELIVERY;
-import static io.reprise.broker.ra.inbound.ActivationProperty.MAX_SEQUENTIAL_DELIVERY_FAILURES;
-import static io.reprise.broker.ra.inbound.ActivationProperty.MAX_UNCONFIRMED_MESSAGES;
-import static io.reprise.broker.ra.inbound.ActivationProperty.MIRROR;
-import static io.reprise.broker.ra.inbound.ActivationProperty.NOTIFY_LIVE;
-import static io.reprise.broker.ra.inbound.ActivationProperty.OUTAGE_EXCEPTIONS;
-import static io.reprise.broker.ra.inbound.ActivationProperty.PREFETCH;
-import static io.reprise.broker.ra.inbound.ActivationProperty.REDELIVERY_DELAY_ENABLED;
-import static io.reprise.broker.ra.inbound.ActivationProperty.REDELIVERY_DELAY_INITIAL_INTERVAL;
-import static io.reprise.broker.ra.inbound.ActivationProperty.REDELIVERY_DELAY_MAX_INTERVAL;
-import static io.reprise.broker.ra.inbound.ActivationProperty.REDELIVERY_DELAY_MULTIPLIER;
-import static io.reprise.broker.ra.inbound.ActivationProperty.REJECT_EXCEPTIONS;
-import static io.reprise.broker.ra.inbound.ActivationProperty.SHARED_DATA_SOURCE_REQUIRED;
 
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -43,30 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Validates activation properties and applies their defaults; see docs/reference/activation-properties.md. */
 final class ActivationParser {
-    private static final int MAX_SESSIONS = 10_000;
-    private static final int DEFAULT_UNCONFIRMED = 256;
-    private static final int MAX_UNCONFIRMED = 1_000;
-    private static final int MAX_BATCH_MESSAGES = 1_000;
-    private static final int DEFAULT_SESSIONS = 15;
-    private static final int BEANS_PER_PROCESSOR = 4;
-    private static final Duration DEFAULT_SETUP_INTERVAL = Duration.ofSeconds(2);
-    private static final Duration DEFAULT_STOP_TIMEOUT = Duration.ofSeconds(30);
-    private static final Map<String, EndpointKind> KINDS = Map.of(
-            "jakarta.jms.queue", EndpointKind.QUEUE,
-            "javax.jms.queue", EndpointKind.QUEUE,
-            "queue", EndpointKind.QUEUE,
-            "jakarta.jms.topic", EndpointKind.TOPIC_ENDPOINT,
-            "javax.jms.topic", EndpointKind.TOPIC_ENDPOINT,
-            "topic", EndpointKind.TOPIC_ENDPOINT);
-    private static final Map<String, Boolean> DUPS_OK = Map.of(
-            "auto-acknowledge", false,
-            "auto_acknowledge", false,
-            "dups-ok-acknowledge", true,
-            "dups_ok_acknowledge", true);
-    private static final Map<String, Boolean> DURABLE = Map.of("durable", true, "nondurable", false);
-
-    private static final Map<String, Boolean> DIRECT =
-            Map.of(LiveSubscriptionSpec.DIRECT, true, LiveSubscriptionSpec.GUARANTEED, false);
     private static final List<ActivationProperty> ENDPOINT_ONLY_PROPERTIES = List.of(
             SUBSCRIPTION_NAME,
             SHARE_SUBSCRIPTIONS,
@@ -106,7 +66,7 @@ final class ActivationParser {
 
     private ActivationSettings settings() {
         ActivationSettings.Flow flow = flow();
-        int sessions = flow.live().isPresent() ? 1 : DEFAULT_SESSIONS;
+        int sessions = flow.live().isPresent() ? 1 : RawActivationProperties.defaultNumber(MAX_SESSION);
         return new ActivationSettings(
                 identity(),
                 destination(),
@@ -143,7 +103,7 @@ final class ActivationParser {
     private ActivationSettings.Destination destination() {
         String plainName = rawProperties.text(DESTINATION).orElse("");
         String lookup = rawProperties.text(DESTINATION_LOOKUP).orElse("");
-        boolean useJndi = rawProperties.flag(USE_JNDI, true);
+        boolean useJndi = rawProperties.flag(USE_JNDI);
         if (plainName.isEmpty() && lookup.isEmpty()) {
             rawProperties.addProblem(DESTINATION, "", "missing; allowed: this or " + DESTINATION_LOOKUP.key());
         }
@@ -151,24 +111,26 @@ final class ActivationParser {
     }
 
     private @Nullable EndpointKind kind() {
-        return rawProperties.oneOf(DESTINATION_TYPE, KINDS).orElse(null);
+        return rawProperties
+                .choiceIfSet(DESTINATION_TYPE)
+                .map(type -> type.endsWith("Queue") ? EndpointKind.QUEUE : EndpointKind.TOPIC_ENDPOINT)
+                .orElse(null);
     }
 
     private ActivationSettings.Subscription subscription() {
-        boolean durable = rawProperties.oneOf(SUBSCRIPTION_DURABILITY, DURABLE).orElse(false);
-        boolean shared = rawProperties.flag(SHARE_SUBSCRIPTIONS, false);
+        boolean durable = rawProperties.choice(SUBSCRIPTION_DURABILITY).equals("Durable");
+        boolean shared = rawProperties.flag(SHARE_SUBSCRIPTIONS);
         List<TopicFilter> filters =
                 rawProperties.parse(SUBSCRIPTIONS, ActivationParser::filters).orElse(List.of());
         String name = durable || shared ? rawProperties.text(SUBSCRIPTION_NAME).orElse("") : "";
-        return new ActivationSettings.Subscription(
-                durable, name, shared, filters, rawProperties.flag(AUTO_CREATE, false));
+        return new ActivationSettings.Subscription(durable, name, shared, filters, rawProperties.flag(AUTO_CREATE));
     }
 
     private ActivationSettings.Endpoint endpoint() {
         Optional<String> deadMessageQueue = rawProperties.text(DLQ_JNDI_NAME);
         return new ActivationSettings.Endpoint(
                 rawProperties.attribute(ACCESS_TYPE, EndpointAttributes.ACCESS_TYPE),
-                rawProperties.flag(USE_DLQ, deadMessageQueue.isPresent()),
+                rawProperties.flagIfSet(USE_DLQ).orElse(deadMessageQueue.isPresent()),
                 deadMessageQueue);
     }
 
@@ -208,8 +170,8 @@ final class ActivationParser {
 
     /** Returns the live (queueless) topic subscription, if any. Setting any of its properties makes the bean a live subscriber. */
     private Optional<LiveSubscriptionSpec> live() {
-        boolean mirror = rawProperties.flag(MIRROR, false);
-        boolean notifyLive = rawProperties.flag(NOTIFY_LIVE, false);
+        boolean mirror = rawProperties.flag(MIRROR);
+        boolean notifyLive = rawProperties.flag(NOTIFY_LIVE);
         if (notifyLive && !mirror) {
             rawProperties.addConflict(NOTIFY_LIVE, MIRROR, "it needs mirror=true");
         }
@@ -217,15 +179,14 @@ final class ActivationParser {
                 || rawProperties.text(SNAPSHOT).isPresent()
                 || rawProperties.text(HISTORY).isPresent()
                 || rawProperties.text(CONFLATE).isPresent();
-        Optional<Boolean> direct = rawProperties.oneOf(TOPIC_DELIVERY, DIRECT);
+        Optional<Boolean> direct = rawProperties.choiceIfSet(TOPIC_DELIVERY).map(LiveSubscriptionSpec.DIRECT::equals);
         if (liveOptionSet && direct.equals(Optional.of(false))) {
             rawProperties.addConflict(
                     TOPIC_DELIVERY, mirror ? MIRROR : firstLiveOption(), "it applies only to live subscribers");
         }
-        boolean snapshot = rawProperties.flag(SNAPSHOT, true);
-        int history = rawProperties.number(HISTORY, 0, Integer.MAX_VALUE, 0);
-        Duration conflation =
-                rawProperties.duration(CONFLATE, Duration.ofMillis(1)).orElse(Duration.ZERO);
+        boolean snapshot = rawProperties.flag(SNAPSHOT);
+        int history = rawProperties.number(HISTORY);
+        Duration conflation = rawProperties.duration(CONFLATE);
         if (history > 0 && !snapshot) {
             rawProperties.addConflict(SNAPSHOT, HISTORY, "history falls back to the snapshot");
         }
@@ -247,7 +208,7 @@ final class ActivationParser {
         if (rawProperties.text(MESSAGE_SELECTOR).isPresent()) {
             rawProperties.addConflict(MESSAGE_SELECTOR, MIRROR, LiveSubscriptionSpec.NO_SELECTOR);
         }
-        if (rawProperties.number(MAX_SESSION, 1, MAX_SESSIONS, 1) > 1) {
+        if (rawProperties.numberIfSet(MAX_SESSION).orElse(1) > 1) {
             rawProperties.addConflict(MAX_SESSION, MIRROR, "several sessions would apply the changes out of order");
         }
     }
@@ -303,23 +264,20 @@ final class ActivationParser {
     /** Parses the delivery settings. The default number of sessions is also limited per processor. */
     private ActivationSettings.Delivery delivery(int defaultSessions) {
         int processors = Runtime.getRuntime().availableProcessors();
-        int sessions = rawProperties.number(
-                MAX_SESSION, 1, MAX_SESSIONS, Math.min(defaultSessions, BEANS_PER_PROCESSOR * processors));
+        int sessions = rawProperties
+                .numberIfSet(MAX_SESSION)
+                .orElse(Math.min(defaultSessions, SESSIONS_PER_PROCESSOR * processors));
         return new ActivationSettings.Delivery(
-                rawProperties.oneOf(ACKNOWLEDGE_MODE, DUPS_OK).orElse(false),
+                rawProperties.choice(ACKNOWLEDGE_MODE).equals("Dups-ok-acknowledge"),
                 sessions,
-                rawProperties.number(CONSUMER_MAX_RATE, Integer.MIN_VALUE, Integer.MAX_VALUE, -1),
-                rawProperties.number(MAX_MESSAGES_PER_TRANSACTION, 1, MAX_BATCH_MESSAGES, 1),
+                rawProperties.number(CONSUMER_MAX_RATE),
+                rawProperties.number(MAX_MESSAGES_PER_TRANSACTION),
                 unconfirmed(sessions),
-                rawProperties
-                        .duration(TRANSACTION_TIMEOUT, Duration.ofSeconds(1))
-                        .orElse(Duration.ZERO),
-                rawProperties.duration(STOP_TIMEOUT, Duration.ofMillis(1)).orElse(DEFAULT_STOP_TIMEOUT),
-                rawProperties
-                        .parse(DESERIALIZATION_ALLOW_LIST, DeserializationAllowList::parse)
-                        .orElse(DeserializationAllowList.EVERYTHING),
+                rawProperties.duration(TRANSACTION_TIMEOUT),
+                rawProperties.duration(STOP_TIMEOUT),
+                rawProperties.parseOrDefault(DESERIALIZATION_ALLOW_LIST, DeserializationAllowList::parse),
                 rawProperties.text(SHARED_DATA_SOURCE),
-                rawProperties.flag(SHARED_DATA_SOURCE_REQUIRED));
+                rawProperties.flagIfSet(SHARED_DATA_SOURCE_REQUIRED));
     }
 
     /** A bean with one session may rely on getting at most its last message again. */
@@ -327,20 +285,18 @@ final class ActivationParser {
         boolean setByBean = rawProperties.text(MAX_UNCONFIRMED_MESSAGES).isPresent();
         rawProperties.defaultToSystemProperty(MAX_UNCONFIRMED_MESSAGES);
         return new ActivationSettings.Unconfirmed(
-                rawProperties.number(
-                        MAX_UNCONFIRMED_MESSAGES, 0, MAX_UNCONFIRMED, sessions == 1 ? 0 : DEFAULT_UNCONFIRMED),
+                rawProperties
+                        .numberIfSet(MAX_UNCONFIRMED_MESSAGES)
+                        .orElse(sessions == 1 ? 0 : RawActivationProperties.defaultNumber(MAX_UNCONFIRMED_MESSAGES)),
                 setByBean);
     }
 
     private ActivationSettings.Pause pause() {
         boolean ownInterval = rawProperties.text(FAILURE_PAUSE_INTERVAL).isPresent();
         SERVER_WIDE.forEach(rawProperties::defaultToSystemProperty);
-        int failures = rawProperties.number(MAX_SEQUENTIAL_DELIVERY_FAILURES, 0, Integer.MAX_VALUE, 0);
-        Duration interval = rawProperties
-                .duration(FAILURE_PAUSE_INTERVAL, Duration.ofMillis(1))
-                .orElse(Duration.ZERO);
-        ExceptionNames outages =
-                rawProperties.parse(OUTAGE_EXCEPTIONS, ExceptionNames::parse).orElse(ExceptionNames.NONE);
+        int failures = rawProperties.number(MAX_SEQUENTIAL_DELIVERY_FAILURES);
+        Duration interval = rawProperties.duration(FAILURE_PAUSE_INTERVAL);
+        ExceptionNames outages = rawProperties.parseOrDefault(OUTAGE_EXCEPTIONS, ExceptionNames::parse);
         boolean shares = SharingSettings.ofBean(rawProperties.text(SHARED_DATA_SOURCE), Optional.of(false))
                 .isPresent();
         if (ownInterval
@@ -352,20 +308,17 @@ final class ActivationParser {
                     FAILURE_PAUSE_INTERVAL, MAX_SEQUENTIAL_DELIVERY_FAILURES, "pausing after failures is not enabled");
         }
         return new ActivationSettings.Pause(
-                failures,
-                interval,
-                outages,
-                rawProperties.parse(REJECT_EXCEPTIONS, ExceptionNames::parse).orElse(ExceptionNames.NONE));
+                failures, interval, outages, rawProperties.parseOrDefault(REJECT_EXCEPTIONS, ExceptionNames::parse));
     }
 
     private ActivationSettings.Setup setup() {
         Duration interval = rawProperties
-                .duration(SETUP_INTERVAL, Duration.ofMillis(1))
-                .or(() -> rawProperties.duration(RECONNECT_INTERVAL, Duration.ofSeconds(1)))
-                .orElse(DEFAULT_SETUP_INTERVAL);
+                .durationIfSet(SETUP_INTERVAL)
+                .or(() -> rawProperties.durationIfSet(RECONNECT_INTERVAL))
+                .orElseGet(() -> rawProperties.duration(SETUP_INTERVAL));
         if (interval.isZero()) {
             rawProperties.addProblem(SETUP_INTERVAL, "0", "allowed: more than 0");
         }
-        return new ActivationSettings.Setup(rawProperties.number(SETUP_ATTEMPTS, -1, Integer.MAX_VALUE, -1), interval);
+        return new ActivationSettings.Setup(rawProperties.number(SETUP_ATTEMPTS), interval);
     }
 }

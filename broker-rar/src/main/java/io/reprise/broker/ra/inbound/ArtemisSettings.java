@@ -47,7 +47,7 @@ final class ArtemisSettings {
             properties.ignore(DESTINATION, "destinationLookup is set");
             properties.replace(USE_JNDI, "false", "true");
         }
-        if (properties.flag(SHARE_SUBSCRIPTIONS, false)
+        if (properties.flag(SHARE_SUBSCRIPTIONS)
                 && properties.text(SUBSCRIPTION_NAME).isEmpty()) {
             properties.ignore(SHARE_SUBSCRIPTIONS, "subscriptionName is not set");
         }
@@ -55,7 +55,7 @@ final class ArtemisSettings {
     }
 
     private static void tolerateDeadLettering(RawActivationProperties properties) {
-        if (!properties.flag(USE_DLQ, true)) {
+        if (!properties.flagIfSet(USE_DLQ).orElse(true)) {
             properties.ignore(DLQ_MAX_RESENT, "useDLQ is false");
             properties.ignore(DLQ_JNDI_NAME, "useDLQ is false");
         }
@@ -64,7 +64,7 @@ final class ArtemisSettings {
         }
         properties
                 .parse(DLQ_MAX_RESENT, Integer::valueOf)
-                .filter(count -> count < 0 || count > 255)
+                .filter(count -> !DLQ_MAX_RESENT.declared().includes(count))
                 .ifPresent(count -> properties.ignore(DLQ_MAX_RESENT, "allowed: " + DLQ_MAX_RESENT.allowed()));
     }
 

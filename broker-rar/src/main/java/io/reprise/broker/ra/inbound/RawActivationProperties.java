@@ -89,46 +89,78 @@ final class RawActivationProperties {
         }
     }
 
-    boolean flag(ActivationProperty property, boolean defaultValue) {
-        return flag(property).orElse(defaultValue);
+    /** Like the other typed accessors, returns the declared default if the value is missing or invalid. */
+    boolean flag(ActivationProperty property) {
+        return flagIfSet(property).orElseGet(() -> Boolean.parseBoolean(defaultOf(property)));
     }
 
-    Optional<Boolean> flag(ActivationProperty property) {
-        return oneOf(property, Map.of("true", true, "false", false));
+    Optional<Boolean> flagIfSet(ActivationProperty property) {
+        return choiceIfSet(property).map(Boolean::valueOf);
     }
 
-    int number(ActivationProperty property, int from, int to, int defaultValue) {
+    int number(ActivationProperty property) {
+        return numberIfSet(property).orElseGet(() -> defaultNumber(property));
+    }
+
+    static int defaultNumber(ActivationProperty property) {
+        return Integer.parseInt(defaultOf(property));
+    }
+
+    Optional<Integer> numberIfSet(ActivationProperty property) {
         return parse(property, value -> {
-                    int number = Integer.parseInt(value);
-                    if (number < from || number > to) {
-                        throw new IllegalArgumentException("out of range");
-                    }
-                    return number;
-                })
-                .orElse(defaultValue);
-    }
-
-    /** Parses a duration with a unit, or a plain number as a multiple of {@code unit}. */
-    Optional<Duration> duration(ActivationProperty property, Duration unit) {
-        return parse(property, value -> {
-            Duration duration =
-                    value.matches("[+-]?\\d+") ? unit.multipliedBy(Long.parseLong(value)) : Quantities.duration(value);
-            if (duration.isNegative() || duration.toMillis() > MAX_MILLIS) {
+            int number = Integer.parseInt(value);
+            if (!property.declared().includes(number)) {
                 throw new IllegalArgumentException("out of range");
             }
-            return duration;
+            return number;
         });
     }
 
-    /** Parses one of a fixed set of keywords, ignoring case. */
-    <T> Optional<T> oneOf(ActivationProperty property, Map<String, T> meanings) {
-        return parse(property, value -> {
-            T meaning = meanings.get(value.toLowerCase(Locale.ROOT));
-            if (meaning == null) {
-                throw new IllegalArgumentException("unknown");
-            }
-            return meaning;
-        });
+    Duration duration(ActivationProperty property) {
+        return parseOrDefault(property, value -> toDuration(property, value));
+    }
+
+    Optional<Duration> durationIfSet(ActivationProperty property) {
+        return parse(property, value -> toDuration(property, value));
+    }
+
+    /** Parses a duration with a unit, or a plain number as a multiple of the declared unit. */
+    private static Duration toDuration(ActivationProperty property, String value) {
+        Duration duration = value.matches("[+-]?\\d+")
+                ? property.declared().unit().multipliedBy(Long.parseLong(value))
+                : Quantities.duration(value);
+        if (duration.isNegative() || duration.toMillis() > MAX_MILLIS) {
+            throw new IllegalArgumentException("out of range");
+        }
+        return duration;
+    }
+
+    /** Returns a keyword in its declared spelling. */
+    String choice(ActivationProperty property) {
+        return choiceIfSet(property).orElseGet(() -> defaultOf(property));
+    }
+
+    /** Ignores case, and accepts underscores in place of a keyword's hyphens. */
+    Optional<String> choiceIfSet(ActivationProperty property) {
+        return parse(
+                property,
+                value -> property.declared().choices().stream()
+                        .filter(keyword ->
+                                value.equalsIgnoreCase(keyword) || value.equalsIgnoreCase(keyword.replace('-', '_')))
+                        .findFirst()
+                        .orElseThrow(() -> new IllegalArgumentException("unknown")));
+    }
+
+    <T> T parseOrDefault(ActivationProperty property, Function<String, T> parser) {
+        return parse(property, parser).orElseGet(() -> parser.apply(defaultOf(property)));
+    }
+
+    private static String defaultOf(ActivationProperty property) {
+        String value = property.declared().defaultValue();
+        if (value.isEmpty()) {
+            throw new IllegalStateException(property.key() + " declares no default");
+        }
+        return value;
     }
 
     /** Parses a value by the rules of an endpoint attribute. */

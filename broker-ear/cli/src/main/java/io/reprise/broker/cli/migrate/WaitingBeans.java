@@ -1,13 +1,14 @@
 package io.reprise.broker.cli.migrate;
 
 import io.reprise.broker.model.spi.artemis.Finding;
+import io.reprise.broker.model.spi.consumer.UnconfirmedMessages;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /** Finds the beans that wait for each commit, because they have one session. */
 final class WaitingBeans {
-    private static final String UNCONFIRMED = "maxUnconfirmedMessages";
+    private static final String UNCONFIRMED = UnconfirmedMessages.PROPERTY;
 
     private WaitingBeans() {}
 
@@ -38,7 +39,7 @@ final class WaitingBeans {
                         "maxSession=1",
                         "It waits for the database after each message. Without a transaction, it did not wait on Artemis.",
                         "If it needs more than about 100 messages a second, and a crash may repeat several, set "
-                                + UNCONFIRMED + "=256."))
+                                + UNCONFIRMED + "=" + UnconfirmedMessages.DEFAULT_LIMIT + "."))
                 : Optional.empty();
     }
 }
