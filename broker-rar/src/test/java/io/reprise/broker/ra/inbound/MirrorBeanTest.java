@@ -9,6 +9,7 @@ import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.AlarmView;
 import io.reprise.broker.model.spi.management.Activations;
 import io.reprise.broker.model.spi.management.Alarms;
+import io.reprise.broker.model.spi.management.DeployedApplication;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
 import io.reprise.broker.ra.fake.ManualAdapterExecutor;
@@ -139,6 +140,15 @@ class MirrorBeanTest {
 
         awaitTable(Map.of("tea", "2"));
         assertThat(attempts).containsOnlyOnce("RESET *").doesNotContain("LIVE *");
+    }
+
+    @Test
+    void aRecoveryCanTellThatTheBeanIsAMirror() throws Exception {
+        start();
+
+        assertThat(broker.shared(Activations.class, Activations::new).ofType(EndpointActivation.class))
+                .map(activation -> DeployedBeans.describe(activation.profile()).endpointName())
+                .containsExactly(DeployedApplication.Bean.MIRROR);
     }
 
     @Test

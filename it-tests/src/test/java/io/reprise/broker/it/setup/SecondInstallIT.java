@@ -187,8 +187,9 @@ class SecondInstallIT {
                         "own-ds.xml",
                         "shop.war (which cannot be read)",
                         "nested.ear names Reprise's",
-                        "messages may still wait")
-                .doesNotContain("exploded.war");
+                        "messages may still wait",
+                        "the database, its messages and the users are kept")
+                .doesNotContain("exploded.war", "Uninstalled");
 
         Files.writeString(exploded.resolve("persistence.xml"), "java:jboss/datasources/RepriseDS");
         assertThat(cli().run("server uninstall --yes").failed(1)).contains("RepriseDS is also used by exploded.war");
