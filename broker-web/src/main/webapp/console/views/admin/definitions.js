@@ -33,9 +33,12 @@ const PLAN_COLUMNS = [
   },
   {
     title: "Details",
-    cell: ({ attributes = [], deletedMsgCount }) => [
+    cell: ({ attributes = [], deletedMsgCount, bindCount, consumers, owner }) => [
       attributes.map((/** @type {Row} */ { attribute, from, to }) => hint(`${attribute}: ${from ?? ""} → ${to ?? ""}`)),
       deletedMsgCount > 0 && `Deletes ${plural(deletedMsgCount, "message")}`,
+      bindCount === 0 && hint(owner || deletedMsgCount ? "No consumer" : "No message and no consumer"),
+      bindCount > 0 &&
+        h("div", null, `${owner ? "Affects" : "Unbinds"} ${plural(bindCount, "consumer")}`, hint(consumers.join(", "))),
     ],
   },
 ];
@@ -136,6 +139,7 @@ async function plan(body, query) {
     data.changes.filter((/** @type {Row} */ change) => change.action === action),
   );
   const { warnings = [] } = meta;
+  const inUse = rows.filter((change) => change.bindCount > 0).length;
   const summary = [
     stats({
       Create: number(data.createCount),
@@ -145,6 +149,7 @@ async function plan(body, query) {
     }),
     data.problems.map((/** @type {Row} */ problem) => notice("bad", problem.description)),
     data.losses.map((/** @type {Row} */ loss) => notice("bad", loss.description)),
+    inUse > 0 && notice("bad", `Consumers are bound to ${number(inUse)} of the objects that this deletes.`),
     warnings.slice(0, MAX_WARNINGS).map((/** @type {string} */ text) => notice("warning", text)),
     warnings.length > MAX_WARNINGS && hint("There are more warnings. The command reprise definitions plan lists them."),
     rows.length > 0 && h(Table, { columns: PLAN_COLUMNS, rows: rows.slice(0, MAX_ROWS) }),

@@ -6,6 +6,7 @@ import io.reprise.broker.model.definition.DefinitionsDocument;
 import io.reprise.broker.model.definition.DefinitionsReader;
 import io.reprise.broker.model.definition.ImportOptions;
 import io.reprise.broker.model.definition.ImportPlan;
+import io.reprise.broker.model.definition.PlannedChange;
 import io.reprise.broker.model.definition.VpnDefinition;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -229,6 +230,8 @@ public final class DefinitionsResource extends EngineResource {
             plan.problems().forEach(problem -> problems.add(problem.code(), problem.text()));
             problems.throwIfAny();
         }
-        return SempResponses.done(call, DefinitionsText.plan(plan), plan.warnings());
+        Map<PlannedChange, BoundConsumers> consumers =
+                plan.applied() ? Map.of() : BoundConsumers.of(plan.changes(), broker);
+        return SempResponses.done(call, DefinitionsText.plan(plan, consumers), plan.warnings());
     }
 }

@@ -14,6 +14,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Writes definitions documents and import plans as JSON. Stateless. */
 final class DefinitionsText {
@@ -32,13 +33,17 @@ final class DefinitionsText {
     }
 
     /** Returns the changes that an import made or, in a dry run, would make. */
-    static Map<String, Object> plan(ImportPlan plan) {
+    static Map<String, Object> plan(ImportPlan plan, Map<PlannedChange, BoundConsumers> consumers) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("applied", plan.applied());
         for (PlannedAction action : PlannedAction.values()) {
             json.put(action.word() + "Count", count(plan, action));
         }
-        json.put("changes", plan.changes().stream().map(DefinitionsText::change).toList());
+        json.put(
+                "changes",
+                plan.changes().stream()
+                        .map(change -> change(change, consumers.get(change)))
+                        .toList());
         json.put("losses", plan.losses().stream().map(DefinitionsText::loss).toList());
         json.put(
                 "problems",
@@ -72,7 +77,7 @@ final class DefinitionsText {
                 .count();
     }
 
-    private static Map<String, Object> change(PlannedChange change) {
+    private static Map<String, Object> change(PlannedChange change, @Nullable BoundConsumers consumers) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("action", change.action().word());
         json.put("msgVpnName", change.vpn());
@@ -86,6 +91,10 @@ final class DefinitionsText {
         }
         if (change.messages() > 0) {
             json.put("deletedMsgCount", change.messages());
+        }
+        if (consumers != null) {
+            json.put("bindCount", consumers.count());
+            json.put("consumers", consumers.names());
         }
         return json;
     }

@@ -3,9 +3,11 @@ package io.reprise.broker.web.definition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.compat.BrokerAdapter;
+import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestResponse;
+import jakarta.json.JsonObject;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -113,6 +115,37 @@ class DefinitionsTest {
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.text()).contains(text);
         assertThat(queueExists("q")).isFalse();
+    }
+
+    @Test
+    void aPlanNamesTheConsumersOfEachDeletion() {
+        for (String queue : List.of("busy", "idle", "kept")) {
+            server.engine().createEndpoint(EndpointKind.QUEUE, queue, "t");
+        }
+        server.engine().createEndpoint(EndpointKind.TOPIC_ENDPOINT, "busy", "t");
+        for (String client : List.of("busy Invoices", "busy Invoices", "busy Audit", "kept Mail")) {
+            String[] names = client.split(" ");
+            server.engine().api().vpn("default").bind(new BindRequest(EndpointKind.QUEUE, names[0], names[1]));
+        }
+
+        TestResponse plan = server.as("admin")
+                .json(
+                        "PUT",
+                        ALL + "?prune=true&dryRun=true&onConflict=merge",
+                        "{'definitionsVersion':1,'msgVpns':[{'msgVpnName':'default','queues':[{'queueName':'kept'}]}]}");
+
+        assertThat(plan.data().getJsonArray("changes").getValuesAs(JsonObject.class))
+                .filteredOn(change -> change.getString("action").equals("delete"))
+                .map(change -> String.join(
+                        " ",
+                        change.getString("collection"),
+                        change.getString("name"),
+                        change.get("bindCount") + " " + change.get("consumers")))
+                .containsExactlyInAnyOrder(
+                        "subscriptions t 1 [\"Mail\"]",
+                        "queues busy 3 [\"Invoices\",\"Audit\"]",
+                        "queues idle 0 []",
+                        "topicEndpoints busy 0 []");
     }
 
     @Test

@@ -3,8 +3,10 @@ package io.reprise.broker.web.openapi;
 import io.reprise.broker.model.definition.DataLoss;
 import io.reprise.broker.model.definition.PlannedAction;
 import io.reprise.broker.model.error.ErrorCode;
+import io.swagger.v3.oas.models.media.ArraySchema;
 import io.swagger.v3.oas.models.media.ObjectSchema;
 import io.swagger.v3.oas.models.media.Schema;
+import io.swagger.v3.oas.models.media.StringSchema;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -148,6 +150,10 @@ final class DefinitionOperations {
                 .text("name", "Its name.")
                 .list("attributes", "PlannedAttribute", "The attributes that differ.")
                 .number("deletedMsgCount", "Messages deleted with the object.")
+                .number(
+                        "bindCount",
+                        "In a dry run, the consumers of an endpoint that is deleted or loses this subscription.")
+                .add("consumers", new ArraySchema().items(new StringSchema()), "The client names of up to ten of them.")
                 .schema();
     }
 }

@@ -74,7 +74,12 @@ public record DefinitionCommands(Session session) {
         requireNoProblems(plan);
         if (Fields.number(plan, "changeCount") + Fields.number(plan, "deleteCount") > 0) {
             session.preview(terminal -> preview(plan, options, terminal));
-            session.confirm(summary(plan) + " " + Losses.summary(plan));
+            List<String> consumers = AffectedConsumers.sentences(plan);
+            session.confirm(Stream.concat(Stream.of(summary(plan), Losses.summary(plan)), consumers.stream())
+                    .collect(Collectors.joining(" ")));
+            if (!session.asks()) {
+                consumers.forEach(sentence -> session.terminal().note("Warning: " + sentence));
+            }
         }
         // The ETag fails the import if the configuration changed after the plan. A proxy may weaken it.
         print(send(options.query(), document, current.etag().replaceFirst("^W/", "")));
@@ -154,7 +159,7 @@ public record DefinitionCommands(Session session) {
                 ? Stream.of("deletes " + Fields.messages(change, "deletedMsgCount"))
                 : Stream.empty();
         return Stream.concat(
-                        loss,
+                        Stream.concat(loss, AffectedConsumers.detail(change).stream()),
                         Fields.rows(change, "attributes").stream()
                                 .map(attribute -> Fields.text(attribute, "attribute") + ": "
                                         + Fields.text(attribute, "from") + " -> " + Fields.text(attribute, "to")))
