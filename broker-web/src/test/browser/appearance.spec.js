@@ -4,7 +4,7 @@ import { PHONE, test } from "./console.js";
 /** Each view that no other test inspects, with a text that shows it has loaded. */
 const VIEWS = {
   overview: /Version \S+.*Commit \S+.*Stored messages/,
-  queues: /A queue stores.*archiveNo consumer[\d,]+ (s|min)/,
+  queues: /A queue stores.*archive(Non-e|E)xclusiveNo consumer[\d,]+ (s|min)/,
   "queues/archive": "Ready",
   "queues/archive/subscriptions": "quakes/>",
   "queues/archive/settings": "Max bind count",
@@ -47,6 +47,16 @@ test("the console works in the dark theme at phone width", async ({ ui, page }) 
   await expect(page.locator("html")).toHaveCSS("color-scheme", "dark");
   await ui.button("Dark theme").click();
   await expect(page.locator("html")).toHaveCSS("color-scheme", "light");
+});
+
+test("Sign out and every link can be reached on a laptop", async ({ ui, page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await ui.signIn("admin", "queues");
+  await ui.sees("Version");
+  await expect(ui.button("Sign out")).toBeInViewport({ ratio: 1 });
+  await ui.inspect("laptop");
+  await ui.link("Cluster", page).click();
+  await expect(ui.button("Sign out")).toBeInViewport({ ratio: 1 });
 });
 
 test("an outage is reported, and the console recovers by itself", async ({ ui, context }) => {

@@ -80,13 +80,14 @@ function header(column, sort) {
  * @param {string} path
  * @param {Query} [query]
  * @param {string} [api]
+ * @param {typeof list} [load]
  */
-export function usePagedList(path, query, api) {
+export function usePagedList(path, query, api, load = list) {
   const identity = JSON.stringify([path, query]);
   const [paging, setPaging] = useState({ identity, cursors: /** @type {string[]} */ ([]) });
   const cursors = paging.identity === identity ? paging.cursors : [];
   const cursor = cursors.at(-1);
-  const loaded = usePolling(() => list(path, { count: PAGE_SIZE, ...query, cursor }, api), [identity, cursor], {
+  const loaded = usePolling(() => load(path, { count: PAGE_SIZE, ...query, cursor }, api), [identity, cursor], {
     isPartial: (page) => Boolean(page.uncounted),
   });
   /** @param {string[]} next */

@@ -11,12 +11,13 @@ import { NEEDS_ATTENTION, quota, statusBadges } from "./status.js";
 
 /** What the columns and the status need. */
 const FIELDS =
-  "totalMsgCount,spooledBytes,oldestSpooledTime,rxMsgRate,txMsgRate,bindCount,redeliveredMsgs," +
+  "accessType,totalMsgCount,spooledBytes,oldestSpooledTime,rxMsgRate,txMsgRate,bindCount,redeliveredMsgs," +
   "condition,conditionSeverity,replayState,quotaBytes,quotaUsedPercent";
 
 /** @type {(kind: Kind) => Column[]} */
 export const endpointColumns = ({ collection, key }) => [
   { title: "Name", sort: "name", cell: (row) => h("a", { href: link([collection, row[key]]) }, row[key]) },
+  { title: "Access", class: "nowrap", cell: (row) => (row.accessType === "exclusive" ? "Exclusive" : "Non-exclusive") },
   { title: "Condition", cell: statusBadges },
   { ...numberColumn("Messages", "totalMsgCount"), sort: "depth" },
   { ...numberColumn("Oldest", "oldestSpooledTime", age), sort: "age" },

@@ -10,11 +10,12 @@ import { NONE, plural } from "../../ui/format.js";
 import { badge, Card, hint, notice, Page } from "../../ui/layout.js";
 import { confirmChange, perform } from "../../ui/overlays.js";
 import { placeholder } from "../../ui/states.js";
-import { buttonColumn, numberColumn, PagedTable, timeColumn, usePagedList } from "../../ui/table.js";
+import { buttonColumn, numberColumn, PagedTable, timeColumn } from "../../ui/table.js";
 import { confirmDeletion, confirmRetry } from "./bulk.js";
 import { Causes } from "./causes.js";
 import { deathReason, ID_COLUMN, openMessage } from "./detail.js";
 import { EXCEPTION_COLUMN } from "./failure.js";
+import { startOfBody, useMessageList } from "./payload.js";
 import { retryActions } from "./retry.js";
 import { MessageSearch, searchQuery } from "./search.js";
 
@@ -51,7 +52,7 @@ export function DeadLetters({ queue, origin }) {
     origin && `deathEndpointName==${literal(origin)}`,
     cause && `deadLetterGroupId==${literal(cause)}`,
   );
-  const page = usePagedList(`${path}/msgs`, { ...query, order });
+  const page = useMessageList(path, { ...query, order });
   const [ticked, setTicked] = useState(/** @type {number[]} */ ([]));
   const ids = page.data?.rows.map((row) => row.msgId) ?? [];
   const selected = ids.filter((id) => ticked.includes(id));
@@ -89,6 +90,7 @@ export function DeadLetters({ queue, origin }) {
           cell: (row) => [
             row.deathEndpointName || NONE,
             hint(row.topic),
+            startOfBody(row),
             row.twinMsgId > 0 && badge("warning", `Twin of ${row.twinMsgId}`),
           ],
         },

@@ -6,11 +6,12 @@ import { bytes, plural, words } from "../../ui/format.js";
 import { badge, Card } from "../../ui/layout.js";
 import { confirmChange, perform } from "../../ui/overlays.js";
 import { placeholder } from "../../ui/states.js";
-import { numberColumn, PagedTable, textColumn, timeColumn, usePagedList } from "../../ui/table.js";
+import { numberColumn, PagedTable, textColumn, timeColumn } from "../../ui/table.js";
 import { messageActions } from "./actions.js";
 import { aboutNewcomers, canBoundActions } from "./bulk.js";
 import { ID_COLUMN, openMessage } from "./detail.js";
 import { EXCEPTION_COLUMN, hasFailure } from "./failure.js";
+import { PREVIEW_COLUMN, useMessageList } from "./payload.js";
 import { retryActions } from "./retry.js";
 import { MessageSearch, searchQuery } from "./search.js";
 import { openSendDialog } from "./send.js";
@@ -23,7 +24,7 @@ const TONES = { "in-flight": "info", delayed: "warning", "in-doubt": "warning", 
  * @param {{path: string, name: string, endpoint: Row}} props
  */
 export function Messages({ path, name, endpoint }) {
-  const page = usePagedList(`${path}/msgs`, searchQuery());
+  const page = useMessageList(path, searchQuery());
   const release = async () => `Released ${plural((await act(path, "releaseMsgs")).releasedMsgCount, "message")}.`;
   async function purge() {
     // Staged messages can be newer than the newest on the queue.
@@ -59,6 +60,7 @@ export function Messages({ path, name, endpoint }) {
       columns: [
         ID_COLUMN,
         textColumn("Topic", "topic"),
+        can("browse") && PREVIEW_COLUMN,
         {
           title: "State",
           cell: ({ state }) => badge(TONES[state] ?? "neutral", state === "free" ? "Ready" : words(state)),

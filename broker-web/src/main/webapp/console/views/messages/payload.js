@@ -1,20 +1,50 @@
 import { h } from "preact";
+import { useRef } from "preact/hooks";
 import { request } from "../../api/http.js";
+import { list } from "../../api/semp.js";
 import { can, roleHere } from "../../api/session.js";
 import { usePolling } from "../../state/polling.js";
 import { Form, saveFile } from "../../ui/controls.js";
 import { bytes, hexDump, indentJson } from "../../ui/format.js";
 import { hint, notice } from "../../ui/layout.js";
 import { whenLoaded } from "../../ui/states.js";
+import { usePagedList } from "../../ui/table.js";
 
 const PREVIEW_BYTES = 64_000;
 const HEX_BYTES = 1024;
 
+/**
+ * The start of a listed message's body if that is text, and otherwise its kind.
+ * @param {Row} row
+ */
+export function startOfBody({ bodyKind, payloadPreview = "" }) {
+  const decode = () => Uint8Array.from(atob(payloadPreview), (character) => character.charCodeAt(0));
+  const text = bodyKind === "bytes" ? decodeText(decode(), true) : bodyKind === "text" && payloadPreview;
+  return text ? h("code", { class: "one-line", title: text }, text) : bodyKind && hint(bodyKind);
+}
+
 /** @type {Column} */
-export const PREVIEW_COLUMN = {
-  title: "Payload",
-  cell: (row) => (row.bodyKind === "text" ? h("code", { class: "one-line" }, row.payloadPreview) : hint(row.bodyKind)),
-};
+export const PREVIEW_COLUMN = { title: "Payload", cell: startOfBody };
+
+/**
+ * Polls a page of an endpoint's messages, with the start of each body if the user may read it. The broker reads the
+ * bodies only when the page has a new message, and only the previews of one page are kept.
+ * @type {(path: string, query: Query) => ReturnType<typeof usePagedList>}
+ */
+export function useMessageList(path, query) {
+  const previews = useRef(/** @type {Map<number, Row>} */ (new Map()));
+  /** @type {typeof list} */
+  async function load(collection, parameters) {
+    const page = await list(collection, parameters);
+    if (can("browse") && page.rows.some((row) => !previews.current.has(row.msgId))) {
+      const select = "msgId,bodyKind,payloadPreview";
+      const { rows } = await list(collection, { ...parameters, content: true, select });
+      previews.current = new Map(rows.map((row) => [row.msgId, row]));
+    }
+    return { ...page, rows: page.rows.map((row) => ({ ...row, ...previews.current.get(row.msgId) })) };
+  }
+  return usePagedList(`${path}/msgs`, query, undefined, load);
+}
 
 /** @param {string} path */
 async function loadStart(path) {
