@@ -69,15 +69,44 @@ test("an action takes the messages that its dialog counted, and none that arrive
 test("an incomplete count says so, and offers no action on a group", async ({ ui, page }) => {
   await createQueue("mail");
   await fail("mail", 1);
-  const data = await semp("GET", "monitor", `/queues/${DEAD}/deadLetterGroups`);
+  const data = await semp("GET", "monitor", `/queues/${DEAD}/deadLetterLines`);
   const meta = { uncountedMsgCount: 9, warnings: ["The count is incomplete."] };
-  await page.route(/deadLetterGroups/, (route) => route.fulfill({ json: { data, meta } }));
+  await page.route(/deadLetterLines/, (route) => route.fulfill({ json: { data, meta } }));
 
   await page.goto("#/counts/dead-letters");
   await expect(ui.card("By cause")).toContainText(/The count is incomplete.*Counted so far/);
   await expect(ui.button("Retry group")).toHaveCount(0);
   await page.unrouteAll();
   await expect(ui.button("Retry group")).toHaveCount(1);
+});
+
+test("the lists show the start of each body as text, and which queues are exclusive", async ({ ui, page }) => {
+  await createQueue("mail", { accessType: "exclusive" });
+  await createQueue("jobs", { accessType: "non-exclusive" });
+  await send("mail", 1, `<img src=x> ${"long ".repeat(400)}`);
+  for (const body of ["zoë", new Uint8Array([0, 255])])
+    await call("POST", "rest/v1/counts/QUEUE/mail", body, "application/octet-stream");
+  const previews = [];
+  page.on("request", (request) => request.url().includes("content=true") && previews.push(request));
+  const awaitPoll = () => page.waitForResponse(/mail\/msgs\?(?!.*content)/);
+
+  await page.goto("#/counts/queues");
+  await expect(ui.row("mail")).toContainText("Exclusive");
+  await expect(ui.row("jobs")).toContainText("Non-exclusive");
+  await ui.link("mail").click();
+  await expect(ui.row("", ui.card("Messages"))).toContainText([/<img src=x> long/, /zoë/, /bytes/]);
+  await ui.inspect("payloads", { phone: true });
+  await awaitPoll();
+  await awaitPoll();
+  expect(previews).toHaveLength(1);
+
+  await page.goto("about:blank");
+  await page.context().clearCookies();
+  await ui.signIn("monitor");
+  await page.goto("#/counts/queues/mail");
+  await expect(ui.row("", ui.card("Messages"))).toHaveCount(3);
+  await expect(ui.main).not.toContainText("zoë");
+  expect(previews).toHaveLength(1);
 });
 
 test("the overview counts all queues that need attention, and the list filters by condition", async ({ ui, page }) => {

@@ -15,8 +15,8 @@ export const aboutNewcomers = (throughMsgId) =>
   h("p", null, `Messages that arrive from now on are ${throughMsgId === undefined ? "included" : "not included"}.`);
 
 /**
- * `where` lists what `selection` acts on. `cause` describes a group.
- * @typedef {{path: string, origin?: string, where?: string, selection: Row, cause?: import("preact").ComponentChildren}} Letters
+ * `where` lists what `selection` acts on. `cause` describes a group, once it has been counted.
+ * @typedef {{path: string, origin?: string, where?: string, selection: Row, cause?: () => Promise<Children>}} Letters
  */
 
 /**
@@ -33,7 +33,7 @@ function confirmCounted({ path, origin, where, selection, cause }, { submit, dan
     const throughMsgId = bounded ? rows[0].msgId : undefined;
     return confirmChange({
       title: `${submit} ${plural(count, "dead letter")}${origin ? ` from ${origin}` : ""}?`,
-      body: [cause, h("p", null, text), aboutNewcomers(throughMsgId)],
+      body: [await cause?.(), h("p", null, text), aboutNewcomers(throughMsgId)],
       submit,
       danger,
       run: () => run({ ...selection, throughMsgId }).finally(() => setQuery({ cause: undefined })),

@@ -1,61 +1,112 @@
 import { h } from "preact";
-import { literal } from "../../api/semp.js";
+import { list, literal } from "../../api/semp.js";
 import { can } from "../../api/session.js";
 import { route, setQuery } from "../../state/route.js";
 import { button } from "../../ui/controls.js";
-import { NONE } from "../../ui/format.js";
+import { NONE, plural } from "../../ui/format.js";
 import { Card, hint } from "../../ui/layout.js";
-import { buttonColumn, numberColumn, PagedTable, timeColumn, usePagedList } from "../../ui/table.js";
+import { buttonColumn, numberColumn, Paged, Table, timeColumn, usePagedList } from "../../ui/table.js";
 import { confirmDeletion, confirmRetry } from "./bulk.js";
 import { deathReason } from "./detail.js";
-import { failureSummary } from "./failure.js";
+import { failureSummary, lineSummary, textSummary } from "./failure.js";
+
+/** @param {Row} line */
+const textCount = (line) => line.texts.length + line.otherTextCount;
 
 /**
- * The dead letters of a queue, grouped by origin and cause.
+ * The rows below a line: its most frequent texts, and the sum of the others.
+ * @type {(line: Row) => Row[]}
+ */
+function textsOf(line) {
+  const { texts, otherTextCount: others, groupId, sampleMsgId } = line;
+  /** @type {Row[]} */
+  const rows = texts.map((/** @type {Row} */ text) => ({ ...text, key: text.groupId, isText: true }));
+  const msgCount = Math.max(
+    others,
+    rows.reduce((left, text) => left - text.msgCount, line.msgCount),
+  );
+  return others > 0 ? [...rows, { key: `others ${groupId || sampleMsgId}`, isText: true, others, msgCount }] : rows;
+}
+
+/**
+ * A line with one text is one row. That has the text's id, which spares another text that the line throws later.
+ * @type {(line: Row) => Row[]}
+ */
+const rowsOf = (line) =>
+  textCount(line) > 1
+    ? [{ ...line, key: line.groupId || line.sampleMsgId, isLine: true }, ...textsOf(line)]
+    : [{ ...(line.texts[0] ?? line), key: line.texts[0]?.groupId ?? line.groupId }];
+
+/** @param {Row} row */
+function describe(row) {
+  if (row.others) return hint(plural(row.others, "other text"));
+  if (row.isLine) return lineSummary(row, plural(textCount(row), "text"));
+  if (row.isText) return textSummary(row) || hint(`Text ${row.groupId}`);
+  return failureSummary(row) || NONE;
+}
+
+/** @type {(title: string) => Column} */
+const causeColumn = (title) => ({
+  title,
+  cell: (row) => (row.isText ? h("div", { class: "nested" }, describe(row)) : describe(row)),
+});
+
+/**
+ * Reads a line's texts again, because it may have thrown others since the table was loaded.
+ * @type {(path: string, line: Row) => Promise<Children>}
+ */
+async function currentTexts(path, shown) {
+  const where = `deathEndpointName==${literal(shown.deathEndpointName)},groupId==${shown.groupId}`;
+  const [line = shown] = (await list(`${path}/deadLetterLines`, { where })).rows;
+  const columns = [causeColumn("Text"), numberColumn("Messages", "msgCount")];
+  return [describe({ ...line, isLine: true }), h(Table, { columns, rows: textsOf(line), rowKey: "key" })];
+}
+
+/**
+ * The dead letters of a queue, by origin and the line that threw, and within a line by text.
  * @param {{path: string, origin?: string}} props
  */
 export function Causes({ path, origin }) {
-  const page = usePagedList(`${path}/deadLetterGroups`, {
+  const page = usePagedList(`${path}/deadLetterLines`, {
     count: 5,
     timeLimit: 3,
     where: origin && `deathEndpointName==${literal(origin)}`,
   });
   const counting = Boolean(page.data?.uncounted);
-  if (page.data && !counting && page.cursors.length === 0 && !page.data.rows.some((group) => group.groupId))
+  if (page.data && !counting && page.cursors.length === 0 && !page.data.rows.some((line) => line.deathReason))
     return null;
   /** @param {Row} group */
   function buttons(group) {
     const { groupId, deathEndpointName } = group;
     const shown = route.value.query.cause === groupId;
     const where = `deadLetterGroupId==${groupId}`;
-    const cause = [h("p", null, `Cause ${groupId}: ${deathReason(group)}`), failureSummary(group)];
+    const cause = async () => [
+      h("p", null, `Cause ${groupId}: ${deathReason(group)}`),
+      group.isLine ? await currentTexts(path, group) : failureSummary(group),
+    ];
     const letters = { path, origin: deathEndpointName, where, selection: { groupId }, cause };
+    const noun = group.isText ? "text" : "group";
     return (
       groupId &&
       !counting && [
         button("Show", () => setQuery({ cause: shown ? undefined : groupId }), { "aria-pressed": shown }),
-        can("operate") && button("Retry group", () => confirmRetry(letters)),
-        can("operate") && button("Delete group", () => confirmDeletion(letters), { class: "danger" }),
+        can("operate") && button(`Retry ${noun}`, () => confirmRetry(letters)),
+        can("operate") && button(`Delete ${noun}`, () => confirmDeletion(letters), { class: "danger" }),
       ]
     );
   }
-  return h(
-    Card,
-    { title: "By cause" },
-    h(PagedTable, {
-      page,
-      rowKey: "groupId",
-      columns: [
-        {
-          title: "Origin",
-          cell: (group) => (group.groupId ? [group.deathEndpointName, hint(deathReason(group))] : "Not grouped"),
-        },
-        numberColumn(counting ? "Counted so far" : "Messages", "msgCount"),
-        timeColumn("Latest", "lastDeathTime"),
-        can("browse") && { title: "Sample", cell: (group) => failureSummary(group) || NONE },
-        buttonColumn(buttons),
-      ],
-      empty: null,
-    }),
-  );
+  /** @type {Column[]} */
+  const columns = [
+    {
+      title: "Origin",
+      cell: (row) => !row.isText && (row.deathReason ? [row.deathEndpointName, hint(deathReason(row))] : "Not grouped"),
+    },
+    numberColumn(counting ? "Counted so far" : "Messages", "msgCount"),
+    timeColumn("Latest", "lastDeathTime"),
+    causeColumn("Cause"),
+    buttonColumn(buttons),
+  ];
+  /** @param {Row[]} lines */
+  const view = (lines) => h(Table, { columns, rows: lines.flatMap(rowsOf), rowKey: "key" });
+  return h(Card, { title: "By cause" }, h(Paged, { page, view, empty: null }));
 }

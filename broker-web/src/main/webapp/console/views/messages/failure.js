@@ -31,6 +31,32 @@ export function failureSummary(row) {
   );
 }
 
+/**
+ * What the failures of one line have in common.
+ * @type {(line: Row, remark: string) => Children}
+ */
+export const lineSummary = ({ lastRootCauseClass, thrownAt }, remark) =>
+  h(
+    "div",
+    { class: "exception" },
+    lastRootCauseClass && h("strong", null, simpleName(lastRootCauseClass)),
+    thrownAt && hint(`at ${withoutPackage(thrownAt)}`),
+    hint(remark),
+  );
+
+/**
+ * A failure without what its {@link lineSummary} shows.
+ * @param {Row} text
+ */
+export const textSummary = (text) =>
+  failureSummary({
+    ...text,
+    thrownAt: "",
+    ...(text.lastExceptionMessage &&
+      text.lastExceptionClass === text.lastRootCauseClass &&
+      text.lastExceptionMessage === text.lastRootCauseMessage && { lastExceptionClass: "", lastRootCauseClass: "" }),
+  });
+
 /** @type {Column} */
 export const EXCEPTION_COLUMN = { title: "Last failure", cell: failureSummary };
 

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,15 @@ class IncidentAnswersTest {
 
     @RegisterExtension
     final MockBroker broker = new MockBroker();
+
+    /** The answer of a release that has no lines. A test may give a longer path another one. */
+    @BeforeEach
+    void refuseOtherPaths() {
+        broker.answer(
+                MONITOR + "queues/d/deadLetter",
+                404,
+                request -> "{\"meta\":{\"error\":{\"description\":\"no such path\"}}}");
+    }
 
     private void answerCounts(IntSupplier uncounted) {
         broker.answer(MONITOR + "queues/d/deadLetterGroups", 200, request -> {
@@ -46,6 +56,51 @@ class IncidentAnswersTest {
         assertThat(broker.run(0, "dead causes --dead-queue d"))
                 .contains("2 groups, including ann,", "--cause both")
                 .doesNotContain("single");
+    }
+
+    private void answerALineWithTexts() {
+        broker.answerSemp(
+                "monitor/" + VPN + "queues/d/deadLetterLines",
+                "[{'groupId':'0123456789ab','msgCount':30,'deathReason':'redelivery','lastRootCauseClass':'Refused','thrownAt':'A.b(A.java:7)',"
+                        + "'otherTextCount':4,'texts':[{'groupId':'t1','msgCount':20,'cause':'No ann'},"
+                        + "{'groupId':'t2','msgCount':3,'cause':'No \\u001bbob'}]},"
+                        + "{'groupId':'single','msgCount':1,'deathReason':'redelivery',"
+                        + "'texts':[{'groupId':'t3','msgCount':1,'cause':'By zero','thrownAt':'A.c(A.java:9)'}]}]");
+    }
+
+    @Test
+    void causesListEachLineAboveItsTexts() {
+        answerALineWithTexts();
+
+        assertThat(broker.run(0, "dead causes --dead-queue d").lines().skip(1))
+                .map(row -> row.replaceAll("(?<=\\S) +", " "))
+                .containsExactly(
+                        "0123456789ab 30 - redelivery - Refused at A.b(A.java:7) (6 texts)",
+                        "  t1 20 - - - No ann",
+                        "  t2 3 - - - No \\u001bbob",
+                        "  - 7 - - - (4 other texts)",
+                        "t3 1 - - - By zero at A.c(A.java:9)");
+    }
+
+    @Test
+    void jsonKeepsItsGroupsUnlessLinesAreAskedFor() {
+        answerALineWithTexts();
+        answerCounts(() -> 0);
+
+        assertThat(broker.run(0, "dead causes --dead-queue d --json"))
+                .isEqualToIgnoringWhitespace("[{\"groupId\":\"a\",\"msgCount\":777}]");
+        assertThat(broker.run(0, "dead causes --dead-queue d --json --by line")).contains("otherTextCount");
+        assertThat(broker.run(0, "dead causes --dead-queue d --by text")).contains("777");
+    }
+
+    @Test
+    void theQuestionBeforeDeletingALineShowsItsTexts() {
+        answerALineWithTexts();
+        broker.answerSemp("monitor/nodes", "[{'formatLevel':6}]")
+                .answerSemp("monitor/" + VPN + "queues/d/msgs", "[{'msgId':91}],'meta':{'count':30}");
+
+        assertThat(broker.run(2, "dead delete --dead-queue d --cause 0123456789ab"))
+                .containsSubsequence("No ann", "4 other texts", "deletes 30 messages", "all 6 texts of this line");
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.reprise.broker.model.management.DeadLetterCounts;
 import io.reprise.broker.model.management.DeadLetterFilter;
 import io.reprise.broker.model.management.DeadLetterGroup;
 import io.reprise.broker.model.management.MessageView;
+import io.reprise.broker.model.spi.LineQuery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,8 +14,23 @@ import java.util.Optional;
 record DeadLetterGroups(MessageListing listing, DeadLetterIndexes indexes) {
 
     DeadLetterCounts largest(DeadLetterFilter filter, int maxGroups, long deadlineMillis) {
-        DeadLetterIndex index = index(filter, deadlineMillis);
-        DeadLetterTable.Summary summary = index.read(deadlineMillis, table -> table.summary(filter, maxGroups));
+        DeadLetterIndex index = indexes.answering(listing.endpoint().id(), filter, deadlineMillis);
+        return describe(index, index.read(deadlineMillis, table -> table.summary(filter, maxGroups)));
+    }
+
+    DeadLetterCounts largest(LineQuery query, long deadlineMillis) {
+        DeadLetterIndex index = indexes.byLine(listing.endpoint().id());
+        DeadLetterFilter filter = new DeadLetterFilter(query.source(), query.lineId());
+        return describe(
+                index,
+                index.read(
+                        deadlineMillis,
+                        table -> query.lineId().isEmpty()
+                                ? table.summary(filter, LineQuery.MAX_LINES)
+                                : table.summaryWithin(filter, LineQuery.MAX_TEXTS)));
+    }
+
+    private DeadLetterCounts describe(DeadLetterIndex index, DeadLetterTable.Summary summary) {
         List<DeadLetterGroup> groups = new ArrayList<>();
         long others = summary.messages();
         for (DeadLetterTable.Group group : summary.largest()) {
@@ -39,7 +55,7 @@ record DeadLetterGroups(MessageListing listing, DeadLetterIndexes indexes) {
     }
 
     DeadLetterTwins twins() {
-        return new DeadLetterTwins(listing, indexes.of(listing.endpoint().id()));
+        return new DeadLetterTwins(listing, indexes.any(listing.endpoint().id()));
     }
 
     long count(DeadLetterFilter filter) {
@@ -67,6 +83,8 @@ record DeadLetterGroups(MessageListing listing, DeadLetterIndexes indexes) {
     }
 
     private DeadLetterIndex index(DeadLetterFilter filter, long deadlineMillis) {
-        return indexes.answering(listing.endpoint().id(), filter, deadlineMillis);
+        return filter.groupId().isEmpty()
+                ? indexes.any(listing.endpoint().id())
+                : indexes.answering(listing.endpoint().id(), filter, deadlineMillis);
     }
 }

@@ -82,7 +82,11 @@ final class DeadLetterIndex {
         for (int read = 0; read < CAUSES_PER_STEP && table.uncounted() > 0; read++) {
             long msgId = table.nextUncounted();
             MessageSlot slot = core.reader().slot(msgId);
-            table.count(msgId, slot == null ? null : slot.deadLetter(), slot == null ? "" : grouping.idOf(slot));
+            if (slot == null) {
+                table.count(msgId, null, "", "");
+            } else {
+                table.count(msgId, slot.deadLetter(), grouping.lineIdOf(slot), grouping.idOf(slot));
+            }
         }
         return table.uncounted() == 0;
     }

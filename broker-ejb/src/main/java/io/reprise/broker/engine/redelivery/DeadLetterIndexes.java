@@ -23,13 +23,25 @@ public final class DeadLetterIndexes {
         this.memory = core.openCache(reason -> dropIf(index -> true));
     }
 
-    DeadLetterIndex of(long queueId) {
-        return of(queueId, Grouping.at(core.formatLevel()));
+    /** Returns an index for a query that names no group. All rules give the same answer, so it prefers one that is built. */
+    DeadLetterIndex any(long queueId) {
+        Grouping current = Grouping.at(core.formatLevel());
+        return of(
+                queueId, !isBuilt(queueId, Grouping.BY_LINE) && isBuilt(queueId, current) ? current : Grouping.BY_LINE);
+    }
+
+    DeadLetterIndex byLine(long queueId) {
+        return of(queueId, Grouping.BY_LINE);
     }
 
     /** Returns the index that can answer for a filter. A group's id that is unknown under the current rule may follow another. */
     DeadLetterIndex answering(long queueId, DeadLetterFilter filter, long deadlineMillis) {
-        DeadLetterIndex index = of(queueId);
+        if (!filter.groupId().isEmpty()
+                && isBuilt(queueId, Grouping.BY_LINE)
+                && byLine(queueId).readWithoutCounting(table -> table.size(filter) > 0)) {
+            return byLine(queueId);
+        }
+        DeadLetterIndex index = of(queueId, Grouping.at(core.formatLevel()));
         for (Grouping other : Grouping.at(core.formatLevel()).others()) {
             boolean isUnknown = !filter.groupId().isEmpty()
                     && index.read(deadlineMillis, table -> table.uncounted() == 0 && table.size(filter) == 0);
@@ -39,6 +51,10 @@ public final class DeadLetterIndexes {
             index = of(queueId, other);
         }
         return index;
+    }
+
+    private boolean isBuilt(long queueId, Grouping grouping) {
+        return indexes.containsKey(new Key(queueId, grouping));
     }
 
     private DeadLetterIndex of(long queueId, Grouping grouping) {

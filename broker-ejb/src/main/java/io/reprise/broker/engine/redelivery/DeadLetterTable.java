@@ -5,13 +5,11 @@ import io.reprise.broker.engine.collection.PackedTable;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.management.DeadLetterFilter;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.PriorityQueue;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -19,10 +17,12 @@ import org.jspecify.annotations.Nullable;
  * The messages of one queue by group, source and original, without an object for each message or group. It holds no text of a failure.
  *
  * <p>A message is first {@linkplain #add added}, and later {@linkplain #count counted}, in id order, once its cause has been read. A dead letter
- * then joins two <em>sets</em>: its group, which has a positive number, and its source, which has a negative one. Not thread-safe.
+ * then joins two <em>sets</em>: its group, which has a positive number, and its source, which has a negative one. With two levels it also joins its
+ * line, which is a group that contains groups. Each table has at most three rows for a message on the queue. Not thread-safe.
  */
 final class DeadLetterTable {
     private static final long NO_SET = 0;
+    private static final long ALL = Long.MAX_VALUE;
     private static final int ESTIMATED_ROW_BYTES = 32;
     private static final Pattern GROUP_ID = Pattern.compile("[0-9a-f]{12}");
 
@@ -34,8 +34,12 @@ final class DeadLetterTable {
     private final PackedTable members = new PackedTable(2);
     /** A group's number, a time of death and a message id. A message keeps the time of its first death, so times are not in id order. */
     private final PackedTable times = new PackedTable(3);
-    /** By a group's number: its id, and its source's number. */
+    /** By a group's number: its id, its source's number, and its line's number if it has one. */
     private final PackedTable groups = new PackedTable(1);
+    /** A set's number, the negated size of a group in it, and that group's number. A group is in its line, or else in its source and in {@link #ALL}. */
+    private final PackedTable ranks = new PackedTable(3);
+    /** By a set's number: its rows in {@link #ranks}. */
+    private final PackedMap rankCounts = new PackedMap();
 
     private final PackedMap groupNumbers = new PackedMap();
     private final Map<String, Long> sourceNumbers = new HashMap<>();
@@ -66,25 +70,50 @@ final class DeadLetterTable {
         return Objects.requireNonNull(messages.higher(countedThroughMsgId))[0];
     }
 
-    /** Counts the {@link #nextUncounted} message. {@code death} is null if it is not a dead letter, or cannot be read. */
-    void count(long msgId, @Nullable DeadLetter death, String groupId) {
+    /** Counts the {@link #nextUncounted} message. {@code death} is null if it is not a dead letter, or cannot be read. {@code lineId} may be empty. */
+    void count(long msgId, @Nullable DeadLetter death, String lineId, String groupId) {
         countedThroughMsgId = msgId;
         uncounted--;
         if (death == null) {
             return;
         }
         long source = sourceNumbers.computeIfAbsent(death.endpointName(), name -> -nextNumber());
+        long line = lineId.isEmpty() ? NO_SET : numberOf(lineId, source, NO_SET);
+        long group = numberOf(groupId, source, line);
+        messages.put(msgId, rootOf(msgId), group, death.timeMillis());
+        join(source, msgId);
+        for (long each = group; each != NO_SET; each = lineOf(each)) {
+            times.put(each, death.timeMillis(), msgId);
+            join(each, msgId);
+            rerank(each, sizeOf(each) - 1);
+        }
+    }
+
+    private long numberOf(String groupId, long source, long line) {
         long id = HexFormat.fromHexDigitsToLong(groupId);
         long group = groupNumbers.getOrDefault(id, NO_SET);
         if (group == NO_SET) {
             group = nextNumber();
             groupNumbers.put(id, group);
-            groups.put(group, id, source);
+            groups.put(group, id, source, line);
         }
-        messages.put(msgId, rootOf(msgId), group, death.timeMillis());
-        times.put(group, death.timeMillis(), msgId);
-        join(group, msgId);
-        join(sourceOf(group), msgId);
+        return group;
+    }
+
+    private void rerank(long group, long formerSize) {
+        long size = sizeOf(group);
+        long line = lineOf(group);
+        for (long set : line == NO_SET ? new long[] {sourceOf(group), ALL} : new long[] {line}) {
+            ranks.remove(set, -formerSize, group);
+            if (size > 0) {
+                ranks.put(set, -size, group);
+            }
+            if (formerSize == 0) {
+                rankCounts.put(set, rankCounts.getOrDefault(set, 0) + 1);
+            } else if (size == 0) {
+                decrement(rankCounts, set);
+            }
+        }
     }
 
     void remove(long msgId) {
@@ -98,12 +127,18 @@ final class DeadLetterTable {
         if (group == NO_SET) {
             return;
         }
-        times.remove(group, row[3], msgId);
         if (leave(sourceOf(group), msgId)) {
             sourceNumbers.values().remove(sourceOf(group));
         }
-        if (leave(group, msgId)) {
-            groupNumbers.remove(Objects.requireNonNull(groups.remove(group))[1]);
+        while (group != NO_SET) {
+            long line = lineOf(group);
+            times.remove(group, row[3], msgId);
+            boolean isEmpty = leave(group, msgId);
+            rerank(group, sizeOf(group) + 1);
+            if (isEmpty) {
+                groupNumbers.remove(Objects.requireNonNull(groups.remove(group))[1]);
+            }
+            group = line;
         }
     }
 
@@ -119,8 +154,14 @@ final class DeadLetterTable {
     /** Returns whether the set has become empty. */
     private boolean leave(long set, long msgId) {
         members.remove(set, msgId);
-        setSizes.put(set, sizeOf(set) - 1);
-        return sizeOf(set) == 0 && setSizes.remove(set);
+        return decrement(setSizes, set);
+    }
+
+    /** Returns whether the count has reached 0, which removes it. */
+    private static boolean decrement(PackedMap counts, long set) {
+        long left = counts.getOrDefault(set, 0) - 1;
+        counts.put(set, left);
+        return left == 0 && counts.remove(set);
     }
 
     long size(DeadLetterFilter filter) {
@@ -150,30 +191,26 @@ final class DeadLetterTable {
         return ids;
     }
 
+    /** Summarizes the group that the filter names, or else those of the upper level. */
     Summary summary(DeadLetterFilter filter, int maxGroups) {
-        long set = setOf(filter);
-        Comparator<Long> smallestFirst =
-                Comparator.<Long>comparingLong(this::sizeOf).thenComparing(Comparator.reverseOrder());
-        PriorityQueue<Long> largest = new PriorityQueue<>(smallestFirst);
-        long[] matching = {0};
-        groups.forEach(row -> {
-            if (filter.equals(DeadLetterFilter.NONE) || row[0] == set || row[2] == set) {
-                if (++matching[0] <= maxGroups) {
-                    largest.add(row[0]);
-                } else if (sizeOf(row[0]) > sizeOf(largest.element())) {
-                    largest.remove();
-                    largest.add(row[0]);
-                }
-            }
-        });
-        return new Summary(
-                largest.stream()
-                        .sorted(smallestFirst.reversed())
-                        .map(this::describe)
-                        .toList(),
-                matching[0],
-                size(filter),
-                uncounted);
+        if (filter.groupId().isEmpty()) {
+            return summaryWithin(filter, maxGroups);
+        }
+        long group = setOf(filter);
+        List<Group> found = group == NO_SET ? List.of() : List.of(describe(group));
+        return new Summary(found, found.size(), size(filter), uncounted);
+    }
+
+    /** Summarizes the groups within the queue, a source or a line. Its cost does not depend on how many there are. */
+    Summary summaryWithin(DeadLetterFilter filter, int maxGroups) {
+        long set = filter.equals(DeadLetterFilter.NONE) ? ALL : setOf(filter);
+        List<Group> largest = new ArrayList<>();
+        for (long[] rank = ranks.higher(set, Long.MIN_VALUE, 0);
+                rank != null && rank[0] == set && largest.size() < maxGroups;
+                rank = ranks.higher(rank)) {
+            largest.add(describe(rank[2]));
+        }
+        return new Summary(largest, rankCounts.getOrDefault(set, 0), size(filter), uncounted);
     }
 
     private Group describe(long group) {
@@ -206,6 +243,10 @@ final class DeadLetterTable {
 
     private long sourceOf(long group) {
         return Objects.requireNonNull(groups.get(group))[2];
+    }
+
+    private long lineOf(long group) {
+        return Objects.requireNonNull(groups.get(group))[3];
     }
 
     private long rootOf(long msgId) {

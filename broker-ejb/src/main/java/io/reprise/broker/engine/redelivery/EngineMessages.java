@@ -28,6 +28,7 @@ import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.search.MessageSearch;
 import io.reprise.broker.model.search.SearchProgress;
+import io.reprise.broker.model.spi.LineQuery;
 import io.reprise.broker.model.spi.MessagesSpi;
 import java.time.Duration;
 import java.util.List;
@@ -140,7 +141,9 @@ public record EngineMessages(CallScope scope, EndpointKind kind, String name) im
 
     @Override
     public DeadLetterCounts countDeadLetters(DeadLetterFilter filter, Duration timeLimit) {
-        return withGroups(groups -> groups.largest(filter, MAX_GROUPS, deadlineAfter(timeLimit)));
+        return withGroups(groups -> LineQuery.in(filter)
+                .map(query -> groups.largest(query, deadlineAfter(timeLimit)))
+                .orElseGet(() -> groups.largest(filter, MAX_GROUPS, deadlineAfter(timeLimit))));
     }
 
     @Override

@@ -16,12 +16,15 @@ enum Grouping {
     /** The rule of release 1.4. */
     BY_FRAME,
     /** The rule of releases up to 1.3, whose nodes compute a message's group themselves. */
-    BY_TEXT;
+    BY_TEXT,
+    /** Two levels: each group belongs to a line. No released rule gives one of these ids to other messages. */
+    BY_LINE;
 
     static Grouping at(FormatLevel level) {
         return level.allows(FormatLevel.SIX) ? BY_CAUSE : BY_TEXT;
     }
 
+    /** Returns the other rules, in the order in which they are tried for an id. */
     List<Grouping> others() {
         return Stream.of(values()).filter(other -> other != this).toList();
     }
@@ -32,11 +35,22 @@ enum Grouping {
         if (death == null) {
             return "";
         }
-        Optional<DeliveryFailure> failure = Optional.ofNullable(slot.alias()).map(Alias::failure);
+        Optional<DeliveryFailure> failure = failureOf(slot);
         return switch (this) {
             case BY_CAUSE -> DeadLetterGroup.idOf(death, failure);
             case BY_FRAME -> DeadLetterGroup.frameIdOf(death, failure);
             case BY_TEXT -> DeadLetterGroup.textIdOf(death, failure);
+            case BY_LINE -> DeadLetterGroup.patternIdOf(death, failure);
         };
+    }
+
+    /** Returns an empty id if the rule has one level, or the message is not a dead letter. */
+    String lineIdOf(MessageSlot slot) {
+        DeadLetter death = slot.deadLetter();
+        return this != BY_LINE || death == null ? "" : DeadLetterGroup.lineIdOf(death, failureOf(slot));
+    }
+
+    private static Optional<DeliveryFailure> failureOf(MessageSlot slot) {
+        return Optional.ofNullable(slot.alias()).map(Alias::failure);
     }
 }

@@ -57,13 +57,44 @@ public record DeadLetterGroup(
         return hash(death, failure.map(DeadLetterGroup::textOf).orElse(""));
     }
 
+    /**
+     * Returns the id that selects all that one line has thrown. It is the {@link #frameIdOf}, except that a failure without a stack trace
+     * has its classes and a webhook's status in place of the line, and not its text.
+     */
+    public static String lineIdOf(DeadLetter death, Optional<DeliveryFailure> failure) {
+        return failure.filter(each -> !each.thrownAt().isEmpty()).isPresent()
+                ? frameIdOf(death, failure)
+                : hash(
+                        death,
+                        "no line\n" + failure.map(each -> describe(each, "")).orElse(""));
+    }
+
+    /**
+     * Returns the id that selects one text of a {@linkplain #lineIdOf line}. Unlike {@link #idOf}, it also ignores PostgreSQL's values and
+     * values that were cut off, and it keeps the names of columns, constraints and fields.
+     */
+    public static String patternIdOf(DeadLetter death, Optional<DeliveryFailure> failure) {
+        return hash(
+                death,
+                "pattern\n"
+                        + failure.map(each -> describe(
+                                                each,
+                                                FailurePattern.of(
+                                                        each.rootCause().message())) + "\n" + each.thrownAt())
+                                .orElse(""));
+    }
+
     private static String textOf(DeliveryFailure failure) {
+        return describe(failure, VALUE.matcher(failure.rootCause().message()).replaceAll("#"));
+    }
+
+    private static String describe(DeliveryFailure failure, String text) {
         return String.join(
                 "\n",
                 Integer.toString(failure.httpStatus()),
                 failure.exceptionClass(),
                 failure.rootCause().exceptionClass(),
-                VALUE.matcher(failure.rootCause().message()).replaceAll("#"));
+                text);
     }
 
     private static String hash(DeadLetter death, String cause) {

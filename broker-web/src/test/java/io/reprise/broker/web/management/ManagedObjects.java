@@ -116,6 +116,8 @@ public final class ManagedObjects {
         objects.put("MonitorMsgVpnAdvice", readOnly(AdviceResource.COLUMNS));
         objects.put("MonitorMsgVpnAlarm", readOnly(AlarmResource.COLUMNS));
         objects.put("MonitorMsgVpnQueueDeadLetterGroup", readOnly(DeadLetterGroupResource.COLUMNS));
+        objects.put("MonitorMsgVpnQueueDeadLetterLine", readOnly(DeadLetterGroupResource.LINE_COLUMNS));
+        objects.put("MonitorMsgVpnQueueDeadLetterText", readOnly(DeadLetterGroupResource.TEXT_COLUMNS));
         objects.put("MonitorNode", readOnly(NodeResource.COLUMNS));
         objects.put("MonitorMsgVpnConnection", readOnly(ConnectionResource.COLUMNS));
         objects.put("MonitorMsgVpnListener", readOnly(ConnectionResource.LISTENER_COLUMNS));

@@ -363,6 +363,12 @@ final class ManagementOperations {
                         .except("topicEndpoints")
                         .list("MonitorMsgVpnQueueDeadLetterGroup"),
                 Description.of(
+                                "DeadLetterGroupResource.listLines",
+                                "Lists the lines that threw a queue's dead letters, largest first, each with its most frequent texts.")
+                        .withLast(List.of(Parameters.timeLimit()))
+                        .except("topicEndpoints")
+                        .list("MonitorMsgVpnQueueDeadLetterLine"),
+                Description.of(
                                 "ClientResource.list",
                                 "Lists a VPN's current and recent clients, with their statistics.")
                         .list("MonitorMsgVpnClient"),

@@ -24,8 +24,15 @@ import java.util.Optional;
  */
 final class ObjectSchemas {
     /** The schemas of the items of the attributes that list objects. */
-    private static final Map<String, String> ITEMS =
-            Map.of("events", "MonitorMsgVpnMsgEvent", "outcomes", "MonitorMsgVpnMsgOutcome", "risks", "RecoveryRisk");
+    private static final Map<String, String> ITEMS = Map.of(
+            "events",
+            "MonitorMsgVpnMsgEvent",
+            "outcomes",
+            "MonitorMsgVpnMsgOutcome",
+            "risks",
+            "RecoveryRisk",
+            "texts",
+            "MonitorMsgVpnQueueDeadLetterText");
 
     private ObjectSchemas() {}
 

@@ -1,5 +1,6 @@
 package io.reprise.broker.it.console;
 
+import io.reprise.broker.it.cli.TariffBean;
 import io.reprise.broker.it.suite.SharedBroker;
 import io.reprise.broker.it.suite.SuiteUsers;
 import java.io.IOException;
@@ -29,7 +30,8 @@ class ConsoleIT {
     @Deployment(testable = false)
     static WebArchive application() {
         return ShrinkWrap.create(WebArchive.class, "alerts.war")
-                .addClasses(AlertBean.class, BookingBean.class, ExportBean.class, PrepareServlet.class)
+                .addClasses(
+                        AlertBean.class, BookingBean.class, ExportBean.class, TariffBean.class, PrepareServlet.class)
                 .setManifest(new StringAsset("Dependencies: deployment.broker-ear.ear\n"));
     }
 

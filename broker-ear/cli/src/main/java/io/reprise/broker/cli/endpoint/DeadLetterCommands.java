@@ -1,6 +1,5 @@
 package io.reprise.broker.cli.endpoint;
 
-import io.reprise.broker.cli.connection.BrokerHttp;
 import io.reprise.broker.cli.connection.Semp;
 import io.reprise.broker.cli.connection.Session;
 import io.reprise.broker.cli.terminal.CommandFailure;
@@ -11,12 +10,9 @@ import io.reprise.broker.cli.terminal.Table;
 import io.reprise.broker.cli.terminal.TextFile;
 import jakarta.json.JsonObject;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -134,60 +130,32 @@ public record DeadLetterCommands(Session session) {
                         .column("EXCEPTION", "cause"));
     }
 
-    @Command(description = "Group dead messages by cause, largest group first.")
-    void causes(@Mixin Source source) {
-        List<JsonObject> groups = groups(source);
-        session.print(
-                groups,
-                new Table()
-                        .column("CAUSE ID", "groupId")
-                        .column("MESSAGES", "msgCount")
-                        .column("SOURCE", "deathEndpointName")
-                        .column("REASON", "deathReason")
-                        .time("LAST", "lastDeathTime")
-                        .column(
-                                "CAUSE",
-                                group -> Fields.text(group, "groupId").isEmpty()
-                                        ? "(not grouped)"
-                                        : Fields.text(group, "cause")));
-        noteSharedLines(groups);
+    enum Level {
+        LINE,
+        TEXT;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
-    /** A name in an exception's text splits one cause into many groups, which only a reader can tell from different causes. */
-    private void noteSharedLines(List<JsonObject> groups) {
-        Map<String, List<JsonObject>> byLine = groups.stream()
-                .filter(group -> !Fields.text(group, "lineGroupId").isEmpty())
-                .collect(Collectors.groupingBy(
-                        group -> Fields.text(group, "lineGroupId"), LinkedHashMap::new, Collectors.toList()));
-        byLine.forEach((id, sharing) -> {
-            if (sharing.size() > 1) {
-                session.terminal()
-                        .note(sharing.size() + " groups, including " + Fields.text(sharing.get(0), "groupId")
-                                + ", were thrown from one line. If they have one cause, select them all with --cause "
-                                + id + ".");
-            }
-        });
-    }
-
-    private List<JsonObject> groups(Source source) {
-        Semp semp = session.semp();
-        String path = Semp.queue(source.deadQueue(semp)) + "/deadLetterGroups";
-        String where = source.where();
-        session.warn(awaitCount(path + "?count=1" + (where == null ? "" : "&where=" + BrokerHttp.encode(where))));
-        return semp.list(path, where, Long.MAX_VALUE);
-    }
-
-    /** Repeats the request until the broker has counted all messages, or gains on them no more, and returns the last answer. */
-    private JsonObject awaitCount(String request) {
-        long before = Long.MAX_VALUE;
-        while (true) {
-            JsonObject page = session.semp().monitorPage(request);
-            long uncounted = Fields.number(Fields.child(page, "meta"), "uncountedMsgCount");
-            if (uncounted == 0 || uncounted >= before) {
-                return page;
-            }
-            session.terminal().note("Counting: " + Fields.messages(uncounted) + " to go.");
-            before = uncounted;
+    @Command(description = "List the lines that threw, largest first, each with its most frequent texts.")
+    void causes(
+            @Mixin Source source,
+            @Option(
+                            names = "--by",
+                            paramLabel = "LEVEL",
+                            description =
+                                    "line, or text for a flat list of the 1,000 largest groups. Default: line, but text with --json.")
+                    @Nullable
+                    Level level) {
+        DeadLetterCauses causes =
+                new DeadLetterCauses(session, Endpoint.queue(source.deadQueue(session.semp())), source.where());
+        if (level == null ? session.printsJson() : level == Level.TEXT) {
+            causes.printGroups();
+        } else {
+            causes.printLines();
         }
     }
 
@@ -223,7 +191,7 @@ public record DeadLetterCommands(Session session) {
         }
     }
 
-    @Command(description = "Delete the dead messages of one cause.")
+    @Command(description = "Delete the dead messages of one line or text.")
     void delete(
             @Mixin Source source,
             @Option(names = "--cause", required = true, paramLabel = "CAUSE_ID", description = "As in 'dead causes'.")
@@ -231,7 +199,7 @@ public record DeadLetterCommands(Session session) {
         Endpoint deadQueue = Endpoint.queue(source.deadQueue(session.semp()));
         CountedMessages counted = countGroup(source, cause);
         session.confirm(() -> "This deletes " + Fields.messages(counted.count()) + " from " + deadQueue.describe()
-                + ", with " + describeCause(deadQueue, source.where(cause), cause) + "." + counted.caveat());
+                + ", with " + describeCause(deadQueue, source, cause) + "." + counted.caveat());
         JsonObject result = BulkAction.run(session, deadQueue, "deleteMsgs", counted.bound(Map.of("groupId", cause)));
         session.print(result, "Deleted " + Fields.messages(result, "deletedMsgCount") + ".");
         long missed = counted.count() - Fields.number(result, "deletedMsgCount");
@@ -240,8 +208,16 @@ public record DeadLetterCommands(Session session) {
         }
     }
 
+    /** Shows a line's texts. They are read after the count, so they cover all that is deleted. */
+    private String describeCause(Endpoint deadQueue, Source source, String id) {
+        return new DeadLetterCauses(session, deadQueue, source.where())
+                .previewTexts(id.toLowerCase(Locale.ROOT), session.terminal().aside())
+                .map(texts -> "all " + texts + " texts of this line")
+                .orElseGet(() -> describeSample(deadQueue, source.where(id), id));
+    }
+
     /** Without the role for payloads, or a recorded failure, a dead letter shows only its reason. */
-    private String describeCause(Endpoint deadQueue, String where, String id) {
+    private String describeSample(Endpoint deadQueue, String where, String id) {
         return session.semp().list(deadQueue.path() + "/msgs", where, 1).stream()
                 .findFirst()
                 .map(sample -> Fields.text(sample, "cause").isEmpty()

@@ -52,7 +52,7 @@ public final class EndpointCall extends VpnCall {
         if (api.equals("monitor")) {
             childCollections.addAll(List.of("msgs", "txFlows", "settings", "recentTraffic"));
             if (kind() == EndpointKind.QUEUE) {
-                childCollections.add("deadLetterGroups");
+                childCollections.addAll(List.of("deadLetterGroups", "deadLetterLines"));
             }
         }
         return links(childCollections, api, collection().segment(), objectName);

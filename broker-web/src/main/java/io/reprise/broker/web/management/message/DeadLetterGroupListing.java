@@ -66,21 +66,27 @@ final class DeadLetterGroupListing implements Listing {
 
     @Override
     public Map<String, Object> meta() {
+        return meta(counts().uncountedMessages(), aboutUnlisted(counts()));
+    }
+
+    static List<String> aboutUnlisted(DeadLetterCounts counts) {
+        return counts.unlistedGroups() == 0
+                ? List.of()
+                : List.of(String.format(
+                        Locale.ROOT,
+                        "Only the largest groups are listed. The last row adds up %,d more.",
+                        counts.unlistedGroups()));
+    }
+
+    static Map<String, Object> meta(long uncountedMessages, List<String> otherWarnings) {
         Map<String, Object> meta = new LinkedHashMap<>();
         List<String> warnings = new ArrayList<>();
-        if (counts().uncountedMessages() > 0) {
-            meta.put("uncountedMsgCount", counts().uncountedMessages());
+        if (uncountedMessages > 0) {
+            meta.put("uncountedMsgCount", uncountedMessages);
             warnings.add(String.format(
-                    Locale.ROOT,
-                    "The count is incomplete. Messages still to be counted: %,d.",
-                    counts().uncountedMessages()));
+                    Locale.ROOT, "The count is incomplete. Messages still to be counted: %,d.", uncountedMessages));
         }
-        if (counts().unlistedGroups() > 0) {
-            warnings.add(String.format(
-                    Locale.ROOT,
-                    "Only the largest groups are listed. The last row adds up %,d more.",
-                    counts().unlistedGroups()));
-        }
+        warnings.addAll(otherWarnings);
         if (!warnings.isEmpty()) {
             meta.put("warnings", warnings);
         }
@@ -89,7 +95,7 @@ final class DeadLetterGroupListing implements Listing {
 
     @Override
     public Set<String> indexedFields() {
-        return source.indexedFields(GROUP);
+        return source.indexedFields(MessageSource.SOURCE, GROUP);
     }
 
     @Override

@@ -28,25 +28,20 @@ import java.util.Set;
 @Path("SEMP/v2")
 @Produces(MediaType.APPLICATION_JSON)
 public final class DeadLetterGroupResource extends EngineResource {
-    private static final AttributeTable<DeadLetterGroup> METADATA = metadata();
-    private static final AttributeTable<DeadLetterGroup> WITH_FAILURES = FailureFields.addTo(
-                    metadata(), group -> group.sample().flatMap(MessageView::lastFailure))
-            .text(
-                    "thrownAt",
-                    group -> group.sample()
-                            .flatMap(MessageView::lastFailure)
-                            .map(DeliveryFailure::thrownAt)
-                            .orElse(""));
+    private static final AttributeTable<DeadLetterGroup> METADATA = metadata(groupIds());
+    private static final AttributeTable<DeadLetterGroup> WITH_FAILURES = withFailures(metadata(groupIds()));
+    private static final AttributeTable<DeadLetterGroup> LINE_METADATA = metadata(id());
+    private static final AttributeTable<DeadLetterGroup> LINE_WITH_FAILURES = withFailures(metadata(id()));
     public static final Columns COLUMNS = WITH_FAILURES.columns();
+    public static final Columns TEXT_COLUMNS = LINE_WITH_FAILURES.columns();
+    public static final Columns LINE_COLUMNS = DeadLetterLineListing.withTexts(TEXT_COLUMNS);
 
     @GET
     @Path("monitor/msgVpns/{vpn}/{collection:queues|topicEndpoints}/{name}/deadLetterGroups")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam EndpointCall call) {
         AttributeTable<DeadLetterGroup> attributes = call.maySeePayloads() ? WITH_FAILURES : METADATA;
-        MessageSource source = new MessageSource(
-                redelivery.messages(call.managementCaller(), call.kind(), call.name()),
-                UpgradeSpi.of(broker()).level());
+        MessageSource source = source(call);
         return ListQuery.respond(
                 call.semp(),
                 Set.of(SearchTime.PARAMETER),
@@ -54,11 +49,46 @@ public final class DeadLetterGroupResource extends EngineResource {
                         call, attributes, source, new SearchTime(parameters, problems), DeadLetterFilter.NONE));
     }
 
-    private static AttributeTable<DeadLetterGroup> metadata() {
-        return new AttributeTable<DeadLetterGroup>(VpnCall.VPN_NAME, "queueName")
-                .text("groupId", DeadLetterGroup::id)
-                .text("lineGroupId", DeadLetterGroupResource::lineGroupId)
-                .number("msgCount", DeadLetterGroup::messages)
+    @GET
+    @Path("monitor/msgVpns/{vpn}/{collection:queues|topicEndpoints}/{name}/deadLetterLines")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
+    public Response listLines(@BeanParam EndpointCall call) {
+        AttributeTable<DeadLetterGroup> attributes = call.maySeePayloads() ? LINE_WITH_FAILURES : LINE_METADATA;
+        MessageSource source = source(call);
+        return ListQuery.respond(
+                call.semp(),
+                Set.of(SearchTime.PARAMETER),
+                (parameters, problems) ->
+                        new DeadLetterLineListing(call, attributes, source, new SearchTime(parameters, problems), ""));
+    }
+
+    private MessageSource source(EndpointCall call) {
+        return new MessageSource(
+                redelivery.messages(call.managementCaller(), call.kind(), call.name()),
+                UpgradeSpi.of(broker()).level());
+    }
+
+    private static AttributeTable<DeadLetterGroup> id() {
+        return new AttributeTable<DeadLetterGroup>(VpnCall.VPN_NAME, "queueName").text("groupId", DeadLetterGroup::id);
+    }
+
+    private static AttributeTable<DeadLetterGroup> groupIds() {
+        return id().text("lineGroupId", DeadLetterGroupResource::lineGroupId);
+    }
+
+    private static AttributeTable<DeadLetterGroup> withFailures(AttributeTable<DeadLetterGroup> table) {
+        return FailureFields.addTo(table, DeadLetterGroupResource::failure)
+                .text(
+                        "thrownAt",
+                        group -> failure(group).map(DeliveryFailure::thrownAt).orElse(""));
+    }
+
+    private static Optional<DeliveryFailure> failure(DeadLetterGroup group) {
+        return group.sample().flatMap(MessageView::lastFailure);
+    }
+
+    private static AttributeTable<DeadLetterGroup> metadata(AttributeTable<DeadLetterGroup> ids) {
+        return ids.number("msgCount", DeadLetterGroup::messages)
                 .text(
                         "deathEndpointName",
                         group -> death(group).map(DeadLetter::endpointName).orElse(""))
@@ -74,9 +104,8 @@ public final class DeadLetterGroupResource extends EngineResource {
     }
 
     private static String lineGroupId(DeadLetterGroup group) {
-        Optional<DeliveryFailure> failure = group.sample().flatMap(MessageView::lastFailure);
         return death(group)
-                .map(death -> DeadLetterGroup.frameIdOf(death, failure))
+                .map(death -> DeadLetterGroup.frameIdOf(death, failure(group)))
                 .orElse("");
     }
 

@@ -30,7 +30,7 @@ public record MessageListing(
     /** The highest id that a cursor can hold. */
     private static final long AFTER_NEWEST = 999_999_999_999_999_999L;
     /** Unlike a search, a list fills its page however long that takes. */
-    private static final Duration UNLIMITED = Duration.ofDays(1);
+    static final Duration UNLIMITED = Duration.ofDays(1);
 
     @Override
     public Columns columns() {
@@ -83,7 +83,7 @@ public record MessageListing(
 
     @Override
     public Set<String> indexedFields() {
-        return source.indexedFields(GROUP);
+        return source.indexedFields(MessageSource.SOURCE, GROUP);
     }
 
     @Override

@@ -3,8 +3,11 @@ package io.reprise.broker.web.management.message;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.DeadLetterCounts;
 import io.reprise.broker.model.management.DeadLetterFilter;
+import io.reprise.broker.model.management.DeadLetterGroup;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageView;
+import io.reprise.broker.model.spi.LineQuery;
+import io.reprise.broker.web.semp.SearchTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -31,9 +34,9 @@ final class MessageSource {
         return messages;
     }
 
-    /** Returns the attributes that can become a {@link DeadLetterFilter}. */
-    Set<String> indexedFields(String groupAttribute) {
-        return isIndexed ? Set.of(SOURCE, groupAttribute) : Set.of();
+    /** Returns the given parts of a {@link DeadLetterFilter}, or none if the owner may not take one. */
+    Set<String> indexedFields(String... attributes) {
+        return isIndexed ? Set.of(attributes) : Set.of();
     }
 
     static DeadLetterFilter filter(Map<String, String> values, String groupAttribute) {
@@ -44,6 +47,34 @@ final class MessageSource {
         return isIndexed
                 ? messages.countDeadLetters(filter, timeLimit)
                 : new DeadLetterCounts(messages.deadLetterGroups(), 0, 0);
+    }
+
+    /** Before the upgrade from 1.3 is finalized, no id can select a line, so each group is shown as one. */
+    DeadLetterLine.Counts lines(String source, SearchTime time) {
+        if (!isIndexed) {
+            return new DeadLetterLine.Counts(
+                    messages.deadLetterGroups().stream()
+                            .map(group -> new DeadLetterLine(group, () -> new DeadLetterCounts(List.of(group), 0, 0)))
+                            .toList(),
+                    0,
+                    List.of());
+        }
+        DeadLetterCounts lines = messages.countDeadLetters(new LineQuery(source, "").asFilter(), time.remaining());
+        // An owner of an earlier release gives this answer, whatever the queue holds.
+        if (lines.groups().isEmpty() && lines.uncountedMessages() == 0 && messages.count() > 0) {
+            return new LineTally(messages, source, time).count();
+        }
+        return new DeadLetterLine.Counts(
+                lines.groups().stream().map(line -> withTexts(line, source)).toList(),
+                lines.uncountedMessages(),
+                DeadLetterGroupListing.aboutUnlisted(lines));
+    }
+
+    private DeadLetterLine withTexts(DeadLetterGroup line, String source) {
+        DeadLetterFilter texts = new LineQuery(source, line.id()).asFilter();
+        return line.id().isEmpty()
+                ? DeadLetterLine.withoutTexts(line)
+                : new DeadLetterLine(line, () -> messages.countDeadLetters(texts, Duration.ZERO));
     }
 
     /** Returns the id of the oldest twin of each message that has one. */

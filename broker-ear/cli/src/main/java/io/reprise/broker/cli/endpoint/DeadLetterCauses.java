@@ -1,0 +1,181 @@
+package io.reprise.broker.cli.endpoint;
+
+import io.reprise.broker.cli.connection.BrokerHttp;
+import io.reprise.broker.cli.connection.Semp;
+import io.reprise.broker.cli.connection.Session;
+import io.reprise.broker.cli.terminal.CommandFailure;
+import io.reprise.broker.cli.terminal.ExitCode;
+import io.reprise.broker.cli.terminal.Fields;
+import io.reprise.broker.cli.terminal.Table;
+import io.reprise.broker.cli.terminal.Terminal;
+import jakarta.json.JsonObject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and prints the causes on a dead message queue.
+ *
+ * @param where limits them to one source
+ */
+record DeadLetterCauses(
+        Session session, Endpoint deadQueue, @Nullable String where) {
+    /** If the VPN's owner runs an earlier release, the broker needs time to read the messages. */
+    private static final String LINES = "/deadLetterLines?timeLimit=15";
+
+    private static final String ID = "groupId";
+    private static final String COUNT = "msgCount";
+    private static final String CAUSE = "cause";
+    private static final String TEXTS = "texts";
+    private static final String INDENT = "  ";
+
+    /** A broker before release 1.6 has only groups. */
+    void printLines() {
+        lines(where)
+                .ifPresentOrElse(
+                        lines -> session.print(
+                                Fields.array(lines), () -> table().print(rows(lines), session.terminal())),
+                        this::printGroups);
+    }
+
+    void printGroups() {
+        List<JsonObject> groups = read("/deadLetterGroups", where);
+        session.print(
+                Fields.array(groups),
+                () -> table().print(
+                                groups.stream()
+                                        .map(group -> Fields.text(group, ID).isEmpty() ? ungrouped(group) : group)
+                                        .toList(),
+                                session.terminal()));
+        noteSharedLines(groups);
+    }
+
+    /** Shows a line's texts, and returns how many it has. Empty if the id is not a line's, or the line has one text. */
+    Optional<Long> previewTexts(String id, Terminal terminal) {
+        Optional<JsonObject> line = lines((where == null ? "" : where + ",") + Semp.equalTo(ID, id))
+                .flatMap(lines -> lines.stream().findFirst())
+                .filter(found -> textCount(found) > 1);
+        line.ifPresent(found -> table().print(rows(List.of(found)), terminal));
+        return line.map(DeadLetterCauses::textCount);
+    }
+
+    private Optional<List<JsonObject>> lines(@Nullable String filter) {
+        try {
+            return Optional.of(read(LINES, filter));
+        } catch (CommandFailure failure) {
+            if (failure.exitCode() != ExitCode.NOT_FOUND) {
+                throw failure;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private static Table table() {
+        return new Table()
+                .column("CAUSE ID", ID)
+                .column("MESSAGES", COUNT)
+                .column("SOURCE", "deathEndpointName")
+                .column("REASON", "deathReason")
+                .time("LAST", "lastDeathTime")
+                .column("CAUSE", CAUSE);
+    }
+
+    private static long textCount(JsonObject line) {
+        return Fields.rows(line, TEXTS).size() + Fields.number(line, "otherTextCount");
+    }
+
+    private static List<JsonObject> rows(List<JsonObject> lines) {
+        List<JsonObject> rows = new ArrayList<>();
+        for (JsonObject line : lines) {
+            List<JsonObject> texts = Fields.rows(line, TEXTS);
+            if (Fields.text(line, "deathReason").isEmpty()) {
+                rows.add(ungrouped(line));
+            } else if (textCount(line) > 1) {
+                rows.addAll(lineWithTexts(line));
+            } else {
+                // The text's id spares another text that the line throws later.
+                JsonObject only = texts.isEmpty() ? line : texts.get(0);
+                rows.add(with(only, Map.of(CAUSE, Fields.text(only, CAUSE) + place(only))));
+            }
+        }
+        return rows;
+    }
+
+    private static List<JsonObject> lineWithTexts(JsonObject line) {
+        String cause = Fields.text(line, "lastRootCauseClass") + place(line) + " (" + textCount(line) + " texts)";
+        List<JsonObject> rows = new ArrayList<>(List.of(with(line, Map.of(CAUSE, cause.strip()))));
+        long left = Fields.number(line, COUNT);
+        for (JsonObject text : Fields.rows(line, TEXTS)) {
+            String shown = Fields.text(text, CAUSE);
+            rows.add(with(
+                    text, Map.of(ID, INDENT + Fields.text(text, ID), CAUSE, shown.isEmpty() ? "" : INDENT + shown)));
+            left -= Fields.number(text, COUNT);
+        }
+        long others = Fields.number(line, "otherTextCount");
+        if (others > 0) {
+            String rest = "(" + others + (others == 1 ? " other text)" : " other texts)");
+            rows.add(Fields.object(Map.of(ID, INDENT + "-", COUNT, Math.max(left, others), CAUSE, INDENT + rest)));
+        }
+        return rows;
+    }
+
+    private static String place(JsonObject group) {
+        String frame = Fields.text(group, "thrownAt");
+        return frame.isEmpty() ? "" : " at " + frame;
+    }
+
+    private static JsonObject ungrouped(JsonObject row) {
+        return with(row, Map.of(CAUSE, "(not grouped)"));
+    }
+
+    private static JsonObject with(JsonObject row, Map<String, String> changes) {
+        Map<String, Object> fields = new HashMap<>(row);
+        fields.putAll(changes);
+        return Fields.object(fields);
+    }
+
+    /** A name in an exception's text splits one cause into many groups, which only a reader can tell from different causes. */
+    private void noteSharedLines(List<JsonObject> groups) {
+        Map<String, List<JsonObject>> byLine = groups.stream()
+                .filter(group -> !Fields.text(group, "lineGroupId").isEmpty())
+                .collect(Collectors.groupingBy(
+                        group -> Fields.text(group, "lineGroupId"), LinkedHashMap::new, Collectors.toList()));
+        byLine.forEach((id, sharing) -> {
+            if (sharing.size() > 1) {
+                session.terminal()
+                        .note(sharing.size() + " groups, including " + Fields.text(sharing.get(0), ID)
+                                + ", were thrown from one line. If they have one cause, select them all with --cause "
+                                + id + ".");
+            }
+        });
+    }
+
+    /** Reads a second time only if there is more than one page. */
+    private List<JsonObject> read(String collection, @Nullable String filter) {
+        String path = deadQueue.path() + collection;
+        JsonObject page = session.warn(awaitCount(path + (path.contains("?") ? "&" : "?") + "count=100"
+                + (filter == null ? "" : "&where=" + BrokerHttp.encode(filter))));
+        return Fields.child(page, "meta").containsKey("paging")
+                ? session.semp().list(path, filter, Long.MAX_VALUE)
+                : Fields.rows(page, "data");
+    }
+
+    /** Repeats the request until the broker has counted all messages, or gains on them no more, and returns the last answer. */
+    private JsonObject awaitCount(String request) {
+        long before = Long.MAX_VALUE;
+        while (true) {
+            JsonObject page = session.semp().monitorPage(request);
+            long uncounted = Fields.number(Fields.child(page, "meta"), "uncountedMsgCount");
+            if (uncounted == 0 || uncounted >= before) {
+                return page;
+            }
+            session.terminal().note("Counting: " + Fields.messages(uncounted) + " to go.");
+            before = uncounted;
+        }
+    }
+}

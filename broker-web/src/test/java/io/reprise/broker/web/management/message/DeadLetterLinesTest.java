@@ -1,0 +1,197 @@
+package io.reprise.broker.web.management.message;
+
+import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliveryFailure;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.management.DeadLetterFilter;
+import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.management.MessageMatches;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.search.MessageSearch;
+import io.reprise.broker.model.spi.LineQuery;
+import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestEngine;
+import io.reprise.broker.web.TestResponse;
+import jakarta.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The requests go to a node that does not own the VPN. */
+class DeadLetterLinesTest {
+    private static final String DEAD = "msgVpns/default/queues/%23DEAD_MSG_QUEUE/";
+    private static final String TARIFF = "com.shop.Tariffs.find(Tariffs.java:31)";
+    private static final DeliveryFailure DIVISION = new DeliveryFailure(
+            "java.lang.ArithmeticException", "/ by zero", "com.shop.Tariffs.share(Tariffs.java:50)", List.of(), 0, "");
+
+    @AutoClose
+    private final InMemoryCluster cluster = InMemoryCluster.start(2);
+
+    @RegisterExtension
+    final HttpServer server =
+            new HttpServer(new TestEngine(cluster, cluster.node(0).owns("default") ? 1 : 0));
+
+    @BeforeEach
+    void createQueue() {
+        cluster.owner("default")
+                .administration()
+                .createEndpoint(
+                        EndpointKind.QUEUE,
+                        "q",
+                        TestVpn.queue().with(Map.of("maxRedelivery", 1)),
+                        TestVpn.filters("t"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noNumberOfTextsHidesALine(boolean ownerIsEarlier) {
+        fail(names(0, 1_050, TARIFF));
+        fail(List.of(DIVISION));
+        fail(names(1_050, 1_100, TARIFF));
+        fail(names(1_070, 1_071, TARIFF));
+        if (ownerIsEarlier) {
+            answerAsRelease15();
+        }
+
+        TestResponse answer = get("admin", "deadLetterLines?where=deathEndpointName==q");
+
+        assertThat(answer.column("msgCount")).containsExactly("1101", "1");
+        assertThat(answer.column("otherTextCount")).containsExactly("1095", "0");
+        assertThat(answer.column("thrownAt")).containsExactly(TARIFF, DIVISION.frames());
+        assertThat(answer.meta()).doesNotContainKey("warnings");
+        List<JsonObject> texts = textsOfFirst(answer);
+        assertThat(texts).extracting(text -> text.getInt("msgCount")).containsExactly(2, 1, 1, 1, 1);
+        assertThat(texts.get(0).getString("cause")).endsWith("No tariff for customer baha");
+        assertThat(get("admin", "deadLetterGroups?count=1").column("lineGroupId"))
+                .containsExactly(answer.column("groupId").get(0));
+
+        assertThat(act("retryMsgs", texts.get(0).getString("groupId")).getInt("retriedMsgCount"))
+                .isEqualTo(2);
+        assertThat(act("deleteMsgs", answer.column("groupId").get(0)).getInt("deletedMsgCount"))
+                .isEqualTo(1_099);
+        assertThat(get("admin", "deadLetterLines").column("cause")).containsExactly(DIVISION.summary());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void textsWithoutAStackTraceAreOneLineForEachClass(boolean ownerIsEarlier) {
+        fail(names(0, 7, ""));
+        fail(List.of(new DeliveryFailure("java.lang.ArithmeticException", "")));
+        if (ownerIsEarlier) {
+            answerAsRelease15();
+        }
+
+        TestResponse answer = get("admin", "deadLetterLines");
+
+        assertThat(answer.column("msgCount")).containsExactly("7", "1");
+        String id = answer.column("groupId").get(0);
+        if (ownerIsEarlier) {
+            assertThat(id).as("an id that the owner cannot select").isEmpty();
+        } else {
+            assertThat(act("deleteMsgs", id).getInt("deletedMsgCount")).isEqualTo(7);
+        }
+    }
+
+    @Test
+    void anEarlierOwnerWhoseMessagesCannotBeReadInTimeGivesExactLinesAndAWarning() {
+        fail(names(0, 1_010, TARIFF));
+        fail(List.of(DIVISION));
+        fail(names(1_010, 1_020, TARIFF));
+        answerAsRelease15();
+        server.spy().intercept(EndpointMessages.class, "find", call -> {
+            MessageSearch first = new MessageSearch("", Long.MAX_VALUE, 1, Duration.ZERO);
+            MessageMatches page =
+                    ((EndpointMessages) call.target()).find(call.argument(DeadLetterFilter.class), first, true);
+            return new MessageMatches(List.of(), page.progress());
+        });
+
+        TestResponse answer = get("admin", "deadLetterLines?timeLimit=1");
+
+        assertThat(answer.column("msgCount")).containsExactly("1020", "1");
+        assertThat(answer.column("deathReason")).containsExactly("redelivery", "");
+        assertThat(answer.text()).contains("runs an earlier release");
+    }
+
+    @Test
+    void aMonitorSeesCountsButNoText() {
+        fail(names(0, 2, TARIFF));
+
+        TestResponse answer = get("monitor", "deadLetterLines");
+
+        assertThat(textsOfFirst(answer)).hasSize(2);
+        assertThat(answer.text()).doesNotContain("customer", "Tariffs", "IllegalState");
+    }
+
+    /** That release takes a {@link LineQuery} for a source that does not exist. */
+    private void answerAsRelease15() {
+        server.spy().intercept(EndpointMessages.class, "countDeadLetters", call -> {
+            DeadLetterFilter filter = call.argument(DeadLetterFilter.class);
+            return LineQuery.in(filter).isEmpty()
+                    ? call.proceed()
+                    : ((EndpointMessages) call.target())
+                            .countDeadLetters(new DeadLetterFilter("none", ""), call.argument(Duration.class));
+        });
+    }
+
+    private static List<DeliveryFailure> names(int from, int to, String frames) {
+        return IntStream.range(from, to)
+                .mapToObj(number -> Integer.toString(number)
+                        .chars()
+                        .mapToObj(digit -> Character.toString(digit - '0' + 'a'))
+                        .collect(Collectors.joining()))
+                .map(name -> new DeliveryFailure(
+                        "java.lang.IllegalStateException", "No tariff for customer " + name, frames, List.of(), 0, ""))
+                .toList();
+    }
+
+    private void fail(List<DeliveryFailure> failures) {
+        MessageVpn vpn = cluster.owner("default").vpn();
+        EndpointMessages dead = server.vpn().messages(EndpointKind.QUEUE, "#DEAD_MSG_QUEUE");
+        long expected = dead.count() + failures.size();
+        try (Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, "q", "bean"))) {
+            DeliverySession session = flow.openSession();
+            for (DeliveryFailure failure : failures) {
+                vpn.commit(WorkUnit.publishing(TestVpn.message("t", "x"))).orThrow();
+                Delivery delivery = TestVpn.next(session);
+                delivery.recordFailure(failure);
+                session.release(delivery);
+            }
+            soon().until(() -> dead.count() == expected);
+        }
+    }
+
+    private static List<JsonObject> textsOfFirst(TestResponse answer) {
+        return answer.json()
+                .getJsonArray("data")
+                .getJsonObject(0)
+                .getJsonArray("texts")
+                .getValuesAs(JsonObject.class);
+    }
+
+    private TestResponse get(String user, String path) {
+        return server.as(user).get("SEMP/v2/monitor/" + DEAD + path);
+    }
+
+    private JsonObject act(String action, String groupId) {
+        return server.as("operator")
+                .json("PUT", "SEMP/v2/action/" + DEAD + action, "{'groupId':'" + groupId + "'}")
+                .data();
+    }
+}
