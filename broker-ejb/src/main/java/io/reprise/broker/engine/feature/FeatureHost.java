@@ -9,9 +9,11 @@ import io.reprise.broker.model.spi.Singletons;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Replay;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Connects the running {@link Feature} singletons with the VPNs that this server owns; either may start first. Thread-safe. */
@@ -22,6 +24,7 @@ public final class FeatureHost implements Singletons {
     private final Map<Class<?>, Object> routers = new ConcurrentHashMap<>();
     private final List<Feature<?>> running = new ArrayList<>();
     private final List<VpnEpoch> epochs = new ArrayList<>();
+    private final Map<VpnEpoch, FeatureHost> pinned = new HashMap<>();
     private final NodeApplications applications = new NodeApplications();
     private final TransactionManagers transactionManagers = new TransactionManagers();
     private final XaServers xaServers = new XaServers(transactionManagers);
@@ -146,6 +149,25 @@ public final class FeatureHost implements Singletons {
         return List.copyOf(epochs);
     }
 
+    /**
+     * Returns singletons whose calls stay in one epoch, and so fail after its end instead of reaching the next. They run no background
+     * work, and are kept until that end.
+     *
+     * @param startFeatures starts them on a new host
+     */
+    public synchronized Singletons within(LocalVpn vpn, VpnEpoch epoch, Consumer<FeatureHost> startFeatures) {
+        FeatureHost host = pinned.get(epoch);
+        if (host == null) {
+            LocalVpn fixed = new PinnedVpn(vpn, epoch);
+            host = new FeatureHost(name -> fixed);
+            startFeatures.accept(host);
+            if (epochs.contains(epoch)) {
+                pinned.put(epoch, host);
+            }
+        }
+        return host;
+    }
+
     public synchronized void epochStarted(VpnEpoch epoch) {
         epochs.add(epoch);
         running.forEach(feature -> feature.onEpochStarted(epoch));
@@ -153,6 +175,7 @@ public final class FeatureHost implements Singletons {
 
     public synchronized void epochEnded(VpnEpoch epoch) {
         epochs.remove(epoch);
+        pinned.remove(epoch);
         running.forEach(feature -> feature.onEpochEnded(epoch));
     }
 }
