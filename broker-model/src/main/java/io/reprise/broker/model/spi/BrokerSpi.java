@@ -45,6 +45,17 @@ public interface BrokerSpi extends Singletons {
 
     void reportHealth(HealthCheck check);
 
+    /**
+     * Returns this server's one instance of a type, and creates it on first use. The engine, the web module and each of the adapter's instances
+     * start separately and cannot inject each other. They meet here: in registries that one fills and another reads, such as the alarms and
+     * the activations, and in the engine's services that are not part of this interface, such as the memory budget.
+     *
+     * <p>The first caller's {@code maker} wins, so give the type a static {@code of(broker)} that all callers use. It runs under a lock that all
+     * types share, and must not block. An instance must be thread-safe, and lives until the broker stops.
+     *
+     * <p>Do not use it for a VPN's state, which ends with its ownership, or for anything that another node must see or that must survive a
+     * restart: a call is never routed to the owner, and nothing is stored. Within one module, pass the object to a constructor instead.
+     */
     <T> T shared(Class<T> type, Supplier<T> maker);
 
     void writeMetrics(OutputStream out) throws IOException;
