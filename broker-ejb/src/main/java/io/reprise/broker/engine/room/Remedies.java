@@ -5,6 +5,7 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.room.VpnUsage.Holder;
 import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.model.spi.memory.SharedRoom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,20 +26,21 @@ public record Remedies(VpnUsage usage, EndpointDirectory directory, LongFunction
                 .orElse("");
     }
 
-    /** Returns a clause for a refusal by the heap's limit. Of another VPN, a client learns only the name and the total. */
+    /** Returns a clause for a refusal by the heap's limit. Any client can read it, so it says nothing of other VPNs. */
     String forHeap() {
-        return usage.largerVpn()
-                .map(vpn -> name(vpn) + "; to make room, follow that VPN's alarm heap-filling")
-                .or(() -> usage.recentlyLargestOnHeap().map(this::advise))
-                .map(advice -> "; " + advice + ", or " + moreHeap())
+        return usage.recentlyLargestOnHeap()
+                .map(holder -> "; in this VPN, " + advise(holder) + ", or " + moreHeap())
                 .orElse("; " + moreHeap());
     }
 
-    /** Returns sentences for the alarm {@code heap-filling}; empty if this VPN has no large holder. */
+    /**
+     * Returns sentences for the alarm {@code heap-filling}; empty if this VPN has no large holder. Other VPNs may appear only before
+     * {@link SharedRoom#ALARM_OF_VPN}.
+     */
     public Optional<String> forHeapAlarm() {
         return usage.largestOnHeap()
                 .filter(holder -> usage.memory().isLarge(holder.bytes()))
-                .map(holder -> usage.largerVpn().map(vpn -> name(vpn) + ". ").orElse("") + "In this VPN, "
+                .map(holder -> usage.largerVpn().map(vpn -> name(vpn) + ". ").orElse("") + SharedRoom.ALARM_OF_VPN
                         + advise(holder) + ".");
     }
 

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.vpn;
 import io.reprise.broker.engine.configuration.EngineKeys;
 import io.reprise.broker.engine.room.BacklogMemory;
 import io.reprise.broker.engine.room.Room;
+import io.reprise.broker.model.spi.memory.SharedRoom;
 
 /** Describes the alarm {@code heap-filling}, which each VPN with a large holder raises. */
 final class HeapAlarm {
@@ -21,14 +22,14 @@ final class HeapAlarm {
                 .forHeapAlarm()
                 .map(advice -> "Stored messages take "
                         + AlarmThreshold.describeUsage(memory.keptBytes(), memory.limitBytes()) + " of heap"
-                        + (memory.isFull() ? ", so sends to large holders are refused" : "") + ". " + advice + " "
+                        + (memory.isFull() ? ", " + SharedRoom.ALARM_REFUSING : "") + ". " + advice + " "
                         + describeNeed(memory))
                 .orElse("");
     }
 
     private static String describeNeed(BacklogMemory memory) {
         long limitMib = 2 * memory.keptBytes() / MIB + 1;
-        return "Twice as many messages need at least -Xmx" + (BacklogMemory.heapFor(limitMib * MIB) / MIB + 1) + "m"
+        return SharedRoom.ALARM_OF_SERVER + " at least -Xmx" + (BacklogMemory.heapFor(limitMib * MIB) / MIB + 1) + "m"
                 + (memory.isConfigured() ? " and " + EngineKeys.BACKLOG_MEMORY.name() + "=" + limitMib : "");
     }
 }

@@ -188,7 +188,7 @@ class RemedyTest extends RoomFixture {
     }
 
     @Test
-    void aRefusalNamesTheOtherVpnThatTakesTheRoom() {
+    void aRefusalSaysNothingOfTheOtherVpnThatTakesTheRoom() {
         try (InMemoryBroker server = InMemoryBroker.start(
                 InstantSource.system(), settings -> settings.withBacklogMemoryBytes(LIMIT_BYTES))) {
             server.api().createVpn(new VpnName("hr"), VpnSettings.DEFAULTS);
@@ -203,7 +203,10 @@ class RemedyTest extends RoomFixture {
             });
 
             assertThat(((Rejected) server.vpn().commit(WorkUnit.publishing(refused))).text())
-                    .contains("VPN 'hr' takes the most", "to make room, follow that VPN's alarm heap-filling");
+                    .contains(
+                            "in this VPN, queue 'invoices' takes the most",
+                            "consume or delete its 200 waiting messages")
+                    .doesNotContain("'hr'");
             server.api().administration("hr").messages(QUEUE, STALLED).delete("");
 
             server.vpn().commit(WorkUnit.publishing(refused)).orThrow();

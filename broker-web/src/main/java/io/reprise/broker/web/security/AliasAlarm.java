@@ -68,6 +68,7 @@ record AliasAlarm(BrokerSpi broker, RealmUsers users, InstantSource clock, Set<S
     private void check(String vpn, String user, Alarms alarms) {
         try {
             broker.requireStarted(vpn);
+            // TeamAlarmDetail removes the user, who may belong to another team.
             Map<String, String> details = restrictedUsernames(broker.administration(vpn))
                     .findFirst()
                     .map(name -> Map.of(

@@ -16,7 +16,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
 /** A client of {@code /rest/ws}. Single quotes in the frames that it sends stand for double quotes. */
-final class SocketClient implements WebSocket.Listener, AutoCloseable {
+public final class SocketClient implements WebSocket.Listener, AutoCloseable {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     private final BlockingQueue<String> frames = new LinkedBlockingQueue<>();
@@ -26,7 +26,7 @@ final class SocketClient implements WebSocket.Listener, AutoCloseable {
     private final StringBuilder partialFrame = new StringBuilder();
     private @Nullable WebSocket socket;
 
-    static SocketClient open(HttpCalls calls, String query) {
+    public static SocketClient open(HttpCalls calls, String query) {
         SocketClient client = new SocketClient();
         URI http = calls.root();
         client.socket = CLIENT.newWebSocketBuilder()
@@ -36,7 +36,7 @@ final class SocketClient implements WebSocket.Listener, AutoCloseable {
         return client;
     }
 
-    void send(String frame) {
+    public void send(String frame) {
         Objects.requireNonNull(socket).sendText(frame.replace('\'', '"'), true).join();
     }
 
@@ -66,7 +66,7 @@ final class SocketClient implements WebSocket.Listener, AutoCloseable {
     }
 
     /** Waits for the next reply and returns it as text. */
-    String nextText() throws InterruptedException {
+    public String nextText() throws InterruptedException {
         String frame = frames.take();
         while (frame.contains("\"ALIVE\"")) {
             frame = frames.take();

@@ -44,7 +44,9 @@ public final class AlarmResource extends EngineResource {
             .text("subjectType", row -> row.subject().type())
             .text("subjectName", row -> row.subject().name())
             .text("subjectUri", NodeAlarm::subjectUri)
-            .text("detail", row -> row.alarm().detail())
+            .text(
+                    "detail",
+                    row -> RequestRoles.monitorsServer() ? row.alarm().detail() : TeamAlarmDetail.of(row.alarm()))
             .text("whatToDo", row -> row.alarm().code().whatToDo())
             .flag("active", row -> row.alarm().cleared().isEmpty())
             .time("since", row -> row.alarm().since())
