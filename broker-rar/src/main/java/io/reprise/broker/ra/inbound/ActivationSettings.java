@@ -14,7 +14,6 @@ import io.reprise.broker.ra.jms.DeserializationAllowList;
 import io.reprise.broker.ra.jms.options.ReplayOptions;
 import io.reprise.broker.ra.live.LiveSubscriptionSpec;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -52,20 +51,6 @@ public record ActivationSettings(
     PausePolicy pausePolicy(String activation) {
         return new PausePolicy(
                 activation.replaceFirst("#\\d+$", ""), pause.failures(), pause.interval(), delivery.maxSession() == 1);
-    }
-
-    /** Returns the warnings from parsing, plus those for settings that do not apply to this kind of destination. */
-    List<String> warnings(ResolvedDestination resolved) {
-        List<String> warnings = new ArrayList<>(remarks);
-        if (resolved.kind() == EndpointKind.QUEUE && (subscription.durable() || subscription.shared())) {
-            warnings.add("subscriptionDurability and shareSubscriptions are ignored: the destination is a queue");
-        }
-        if (resolved.source() != ResolvedDestination.Source.ENDPOINT
-                && (endpoint.accessType().isPresent()
-                        || endpoint.deadMessageQueue().isPresent())) {
-            warnings.add("accessType and dLQJNDIName are ignored: the subscription is not durable");
-        }
-        return warnings;
     }
 
     /** Returns the effective values, for the log. */

@@ -69,7 +69,7 @@ final class ArtemisSettings {
     }
 
     /** Whether the properties, as the container set them, make Artemis's adapter connect to a server of their choice. */
-    static boolean namesAnArtemisServer(Map<String, String> properties, DestinationResolver resolver) {
+    static boolean namesAnArtemisServer(Map<String, String> properties, Predicate<String> isForeignFactory) {
         Predicate<String> isSet = name -> !properties.getOrDefault(name, "").isBlank();
         String factory =
                 properties.getOrDefault(CONNECTION_FACTORY_LOOKUP.key(), "").strip();
@@ -77,7 +77,7 @@ final class ArtemisSettings {
             // Artemis may not have bound its own names yet.
             return isSet.test(JNDI_PARAMS.key())
                     || factory.startsWith("java:/Artemis")
-                    || (!factory.matches(FACTORY_OF_THIS_SERVER) && resolver.isForeignFactory(factory));
+                    || (!factory.matches(FACTORY_OF_THIS_SERVER) && isForeignFactory.test(factory));
         }
         return remoteProperty(new RawActivationProperties(properties)).equals(Optional.of(CONNECTOR_CLASS_NAME))
                 || Stream.of("discoveryAddress", "jgroupsFile", "jgroupsChannelName")

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.model.spi.management.DeployedApplication;
 import io.reprise.broker.ra.server.UsedResources;
 import io.reprise.broker.ra.shared.SharingSettings;
 import java.util.List;
@@ -55,5 +56,19 @@ record BeanProfile(
                         .flatMap(named -> sharing)
                         .map(SharingSettings::jndiName)
                         .stream());
+    }
+
+    /** Lists all its resources as datasources. Telling them apart needs management calls, which a deactivation must not make. */
+    DeployedApplication.Bean describe() {
+        return new DeployedApplication.Bean(
+                className(),
+                destination.vpnName(),
+                destination.kind(),
+                destination.source() == ResolvedDestination.Source.ENDPOINT ? destination.endpointName() : liveName(),
+                resources().distinct().sorted().toList());
+    }
+
+    private String liveName() {
+        return settings.flow().live().filter(live -> live.mirror()).isPresent() ? DeployedApplication.Bean.MIRROR : "";
     }
 }

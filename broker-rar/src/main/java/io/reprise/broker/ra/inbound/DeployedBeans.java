@@ -15,7 +15,7 @@ record DeployedBeans(Activations activations, DeactivatedBeans deactivated) {
     List<DeployedApplication.Bean> of(ServerDeployment deployment) {
         List<DeployedApplication.Bean> active = activations.ofType(EndpointActivation.class).stream()
                 .filter(activation -> deployment.hasModule(activation.module()))
-                .map(activation -> describe(activation.profile()))
+                .map(activation -> activation.profile().describe())
                 .toList();
         List<DeployedApplication.Bean> known = Stream.concat(active.stream(), deactivated.of(deployment).stream())
                 .map(bean -> withDataSourcesOnly(bean, deployment))
@@ -27,23 +27,6 @@ record DeployedBeans(Activations activations, DeactivatedBeans deactivated) {
                         known.stream().noneMatch(bean -> bean.className().equals(name)))
                 .map(DeployedApplication.Bean::withoutEndpoint);
         return Stream.concat(known.stream(), others).toList();
-    }
-
-    /** Lists all its resources as datasources. Telling them apart needs management calls, which a deactivation must not make. */
-    static DeployedApplication.Bean describe(BeanProfile bean) {
-        ResolvedDestination source = bean.destination();
-        return new DeployedApplication.Bean(
-                bean.className(),
-                source.vpnName(),
-                source.kind(),
-                source.source() == ResolvedDestination.Source.ENDPOINT ? source.endpointName() : liveName(bean),
-                bean.resources().distinct().sorted().toList());
-    }
-
-    private static String liveName(BeanProfile bean) {
-        return bean.settings().flow().live().filter(live -> live.mirror()).isPresent()
-                ? DeployedApplication.Bean.MIRROR
-                : "";
     }
 
     private static DeployedApplication.Bean withDataSourcesOnly(

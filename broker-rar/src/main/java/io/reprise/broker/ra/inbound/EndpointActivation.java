@@ -100,7 +100,7 @@ public final class EndpointActivation implements Activation, ManagedActivation, 
         ContainerLogFilter.SERVER.remove(calls);
         presenters.sharedDataSource().ifPresent(SharedDataSource::stop);
         endpoint.close();
-        DeployedApplication.Bean description = DeployedBeans.describe(profile());
+        DeployedApplication.Bean description = profile().describe();
         reports.close(shared -> shared.deactivatedBeans().add(module(), description));
         LOG.log(Level.INFO, "{0} is deactivated", name);
     }

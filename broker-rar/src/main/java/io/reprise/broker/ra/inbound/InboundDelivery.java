@@ -76,7 +76,7 @@ public final class InboundDelivery {
     public void activate(MessageEndpointFactory factory, RepriseActivationSpec spec) throws ResourceException {
         ApplicationNaming applicationNaming = new ApplicationNaming(naming);
         DestinationResolver resolver = new DestinationResolver(applicationNaming);
-        if (artemis != null && ArtemisSettings.namesAnArtemisServer(spec.rawValues(), resolver)) {
+        if (artemis != null && ArtemisSettings.namesAnArtemisServer(spec.rawValues(), resolver::isForeignFactory)) {
             startWithoutEndpoint(
                     factory,
                     spec,
@@ -215,7 +215,7 @@ public final class InboundDelivery {
                     name,
                     settings.destination().name());
         }
-        List<String> warnings = settings.warnings(destination);
+        List<String> warnings = destination.warnings(settings);
         if (!warnings.isEmpty()) {
             LOG.log(Level.WARNING, "{0}: {1}", name, String.join("; ", warnings));
         }

@@ -3,6 +3,7 @@ package io.reprise.broker.ra.inbound;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.topic.TopicFilter;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -87,5 +88,20 @@ public record ResolvedDestination(
             case LIVE -> "topic '" + topic().text() + "' live";
         };
         return description + " of VPN '" + vpnName + "'";
+    }
+
+    /** Returns the warnings from parsing, plus those for settings that do not apply to this kind of destination. */
+    List<String> warnings(ActivationSettings settings) {
+        List<String> warnings = new ArrayList<>(settings.remarks());
+        if (kind == EndpointKind.QUEUE
+                && (settings.subscription().durable() || settings.subscription().shared())) {
+            warnings.add("subscriptionDurability and shareSubscriptions are ignored: the destination is a queue");
+        }
+        if (source != Source.ENDPOINT
+                && (settings.endpoint().accessType().isPresent()
+                        || settings.endpoint().deadMessageQueue().isPresent())) {
+            warnings.add("accessType and dLQJNDIName are ignored: the subscription is not durable");
+        }
+        return warnings;
     }
 }

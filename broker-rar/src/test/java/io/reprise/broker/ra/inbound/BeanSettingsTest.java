@@ -85,7 +85,7 @@ class BeanSettingsTest {
 
         assertThat(states()).containsExactly(ActivationState.RUNNING);
         assertThat(requireNonNull(vpn.queue("orders")).openFlows()).isEqualTo(1);
-        assertThat(settings.warnings(new DestinationResolver(this::lookup).resolve(settings)))
+        assertThat(new DestinationResolver(this::lookup).resolve(settings).warnings(settings))
                 .singleElement()
                 .asString()
                 .contains(warning);
