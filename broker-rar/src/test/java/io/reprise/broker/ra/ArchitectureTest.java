@@ -9,6 +9,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.properties.HasOwner;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -19,7 +20,9 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.reprise.broker.engine.ServerAccessRule;
 import io.reprise.broker.engine.SpiRules;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Date;
+import java.util.List;
 import java.util.Timer;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -153,6 +156,41 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule hasNoCycles =
             slices().matching("io.reprise.broker.ra.(**)").should().beFreeOfCycles();
+
+    /** The subpackages of {@code ra.inbound}. Each may use only those after it, and none may use {@code ra.inbound} itself. */
+    private static final List<String> INBOUND_ORDER = List.of(
+            "advice",
+            "application",
+            "activation",
+            "binding",
+            "session",
+            "settlement",
+            "ahead",
+            "outcome",
+            "destination",
+            "settings");
+
+    @ArchTest
+    static void deliveryToBeansDependsOneWay(JavaClasses adapter) {
+        String inbound = "io.reprise.broker.ra.inbound";
+        List<String> above = new ArrayList<>(List.of(inbound));
+        for (String name : INBOUND_ORDER) {
+            noClasses()
+                    .that()
+                    .resideInAPackage(inbound + "." + name)
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(above.toArray(String[]::new))
+                    .check(adapter);
+            above.add(inbound + "." + name);
+        }
+        classes()
+                .that()
+                .resideInAPackage(inbound + "..")
+                .should()
+                .resideInAnyPackage(above.toArray(String[]::new))
+                .check(adapter);
+    }
 
     @ArchTest
     static final ArchRule hasNoCatchAllPackages =

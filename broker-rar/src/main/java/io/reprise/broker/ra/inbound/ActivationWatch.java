@@ -6,6 +6,7 @@ import io.reprise.broker.model.work.SerialWork;
 import io.reprise.broker.ra.artemis.ArtemisSnapshot;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.AdapterExecutor;
+import io.reprise.broker.ra.inbound.activation.Activation;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The setters for property names used by other adapters and older servers. Values are kept as text, so that {@link
+ * The setters for property names used by other adapters and older servers. Values are kept as text, so that {@code
  * ActivationParser} validates all of them with consistent messages. Used only by the container's deployment thread.
  */
 public abstract class LegacyActivationProperties {

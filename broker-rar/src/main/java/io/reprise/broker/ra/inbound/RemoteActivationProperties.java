@@ -1,7 +1,7 @@
 package io.reprise.broker.ra.inbound;
 
 /**
- * The setters for properties that only Artemis's adapter reads. WildFly drops a property without a setter, and a {@link
+ * The setters for properties that only Artemis's adapter reads. WildFly drops a property without a setter, and a {@code
  * RemoteActivation} must pass these on.
  */
 public abstract class RemoteActivationProperties extends LegacyActivationProperties {

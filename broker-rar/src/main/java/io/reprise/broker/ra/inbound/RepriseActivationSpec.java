@@ -1,5 +1,7 @@
 package io.reprise.broker.ra.inbound;
 
+import io.reprise.broker.ra.inbound.settings.ActivationParser;
+import io.reprise.broker.ra.inbound.settings.ActivationSettings;
 import io.reprise.broker.ra.live.ResumePosition;
 import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.InvalidPropertyException;
@@ -7,7 +9,7 @@ import jakarta.resource.spi.ResourceAdapter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bean's activation configuration, as set by the container [JCA 2.1 §13.4.2]. {@link ActivationProperty} describes
+ * A bean's activation configuration, as set by the container [JCA 2.1 §13.4.2]. {@code ActivationProperty} describes
  * each property. It keeps identity equality, by which activations are distinguished [WILDFLY.md 10]. Used only by the
  * container's deployment thread.
  */
@@ -15,7 +17,7 @@ public class RepriseActivationSpec extends RemoteActivationProperties implements
     private final ResumePosition livePosition = new ResumePosition();
     private @Nullable ResourceAdapter resourceAdapter;
 
-    /** Never throws, because that would abort WildFly's boot. The activation validates instead; see {@link InvalidActivation}. */
+    /** Never throws, because that would abort WildFly's boot. The activation validates instead; see {@code InvalidActivation}. */
     @Override
     public void validate() throws InvalidPropertyException {}
 

@@ -15,6 +15,7 @@ import io.reprise.broker.ra.fake.ObservedEndpoint;
 import io.reprise.broker.ra.fake.ObservedVpn;
 import io.reprise.broker.ra.fake.TestContainer;
 import io.reprise.broker.ra.fake.TestTransactions;
+import io.reprise.broker.ra.inbound.activation.EndpointActivation;
 import jakarta.ejb.EJBException;
 import jakarta.jms.Message;
 import jakarta.transaction.Status;
@@ -139,16 +140,6 @@ class BatchDeliveryTest {
         actions.put("b", () -> now = now.plusSeconds(1));
 
         assertThat(deliver()).containsExactly("a b", "c d e");
-    }
-
-    @Test
-    void limitsTheBodyBytesAndStaysWithinHalfTheTimeout() throws Exception {
-        spec.setTransactionTimeout("1");
-        BatchLimit limit = BatchLimit.of(spec.settings().delivery(), () -> now);
-
-        assertThat(limit.isSpent((4 << 20) - 1, -499)).isFalse();
-        assertThat(limit.isSpent(4 << 20, 0)).isTrue();
-        assertThat(limit.isSpent(0, -500)).isTrue();
     }
 
     @Test

@@ -22,6 +22,9 @@ import io.reprise.broker.ra.fake.ObservedEndpoint;
 import io.reprise.broker.ra.fake.ObservedVpn;
 import io.reprise.broker.ra.fake.TestContainer;
 import io.reprise.broker.ra.fake.TestTransactions;
+import io.reprise.broker.ra.inbound.activation.EndpointActivation;
+import io.reprise.broker.ra.inbound.session.ContainerLogFilter;
+import io.reprise.broker.ra.inbound.settings.ActivationProperty;
 import io.reprise.broker.ra.jms.ConnectionSettings;
 import io.reprise.broker.ra.jms.RepriseConnectionFactory;
 import jakarta.jms.JMSContext;
@@ -80,8 +83,9 @@ class BeanOutageTest {
 
     @AfterEach
     void clearSystemProperties() {
-        ActivationParser.SERVER_WIDE.forEach(
-                property -> System.clearProperty(RawActivationProperties.systemPropertyOf(property)));
+        for (ActivationProperty property : ActivationProperty.values()) {
+            System.clearProperty("reprise." + property.key());
+        }
     }
 
     @Test

@@ -23,6 +23,7 @@ import io.reprise.broker.ra.fake.ObservedEndpoint;
 import io.reprise.broker.ra.fake.ObservedVpn;
 import io.reprise.broker.ra.fake.TestContainer;
 import io.reprise.broker.ra.fake.TestTransactions;
+import io.reprise.broker.ra.inbound.settlement.ContainerWait;
 import jakarta.jms.Message;
 import jakarta.transaction.TransactionManager;
 import java.time.Duration;
@@ -216,7 +217,7 @@ class BeanRejectionTest {
 
     @Test
     void aMessageIsNotRejectedIfItsBeanCannotBeCreated() throws Exception {
-        failCreationOnce(ContainerWait.BEAN_CALL, BeanEndpoint.class.getName());
+        failCreationOnce(ContainerWait.BEAN_CALL, "io.reprise.broker.ra.inbound.session.BeanEndpoint");
 
         deploy("bad");
         passDelay();
@@ -228,7 +229,7 @@ class BeanRejectionTest {
     static Stream<List<String>> callersOfAHelpersCreation() {
         String call = ContainerWait.BEAN_CALL;
         String dispatcher = "org.jboss.as.ee.component.interceptors.ComponentDispatcherInterceptor";
-        String adapter = BeanEndpoint.class.getName();
+        String adapter = "io.reprise.broker.ra.inbound.session.BeanEndpoint";
         return Stream.of(
                 List.of(call, dispatcher, call, adapter),
                 List.of(dispatcher, call, adapter),

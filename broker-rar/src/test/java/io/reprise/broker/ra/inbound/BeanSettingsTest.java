@@ -24,6 +24,8 @@ import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.ObservedVpn;
 import io.reprise.broker.ra.fake.TestContainer;
 import io.reprise.broker.ra.fake.TestTransactions;
+import io.reprise.broker.ra.inbound.destination.DestinationResolver;
+import io.reprise.broker.ra.inbound.settings.ActivationSettings;
 import io.reprise.broker.ra.jms.ConnectionSettings;
 import io.reprise.broker.ra.jms.RepriseConnection;
 import jakarta.jms.JMSException;

@@ -15,6 +15,7 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.testing.Seeds;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.ra.inbound.activation.EndpointActivation;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -21,6 +21,7 @@ import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.ObservedVpn;
 import io.reprise.broker.ra.fake.TestContainer;
 import io.reprise.broker.ra.fake.TestTransactions;
+import io.reprise.broker.ra.inbound.activation.EndpointActivation;
 import io.reprise.broker.ra.xa.Branch;
 import io.reprise.broker.ra.xa.BranchRegistry;
 import io.reprise.broker.ra.xa.DecisionHost;

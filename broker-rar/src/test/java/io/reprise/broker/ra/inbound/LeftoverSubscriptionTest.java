@@ -13,6 +13,7 @@ import io.reprise.broker.ra.fake.ManualAdapterExecutor;
 import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.TestContainer;
 import io.reprise.broker.ra.fake.TestTransactions;
+import io.reprise.broker.ra.inbound.activation.EndpointActivation;
 import java.time.InstantSource;
 import javax.naming.NameNotFoundException;
 import org.junit.jupiter.api.Test;

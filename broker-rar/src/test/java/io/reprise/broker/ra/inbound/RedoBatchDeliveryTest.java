@@ -22,6 +22,7 @@ import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.ObservedVpn;
 import io.reprise.broker.ra.fake.TestContainer;
 import io.reprise.broker.ra.fake.TestTransactions;
+import io.reprise.broker.ra.inbound.activation.EndpointActivation;
 import io.reprise.broker.ra.jms.ConnectionSettings;
 import io.reprise.broker.ra.jms.RepriseConnectionFactory;
 import jakarta.jms.InvalidDestinationRuntimeException;

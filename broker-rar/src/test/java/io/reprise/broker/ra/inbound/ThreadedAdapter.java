@@ -12,6 +12,10 @@ import io.reprise.broker.ra.environment.EngineAccess;
 import io.reprise.broker.ra.fake.PooledAdapterExecutor;
 import io.reprise.broker.ra.fake.TestContainer;
 import io.reprise.broker.ra.fake.TestTransactions;
+import io.reprise.broker.ra.inbound.activation.Activation;
+import io.reprise.broker.ra.inbound.activation.EndpointActivation;
+import io.reprise.broker.ra.inbound.destination.DestinationResolver;
+import io.reprise.broker.ra.inbound.settlement.AutoSettlement;
 import io.reprise.broker.ra.jms.ConnectionSettings;
 import io.reprise.broker.ra.jms.RepriseConnectionFactory;
 import io.reprise.broker.ra.jms.RepriseQueue;
@@ -31,12 +35,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 
 /** An adapter with the server's delivery threads and the real transaction manager, between a broker and test beans. */
-final class ThreadedAdapter implements AutoCloseable {
+public final class ThreadedAdapter implements AutoCloseable {
     /** A thread that is parked below one of these waits for the broker's commit. */
     private static final Set<String> COMMITTERS = Set.of(
             "io.reprise.broker.ra.xa.BranchCompleter",
             AutoSettlement.class.getName(),
-            UnconfirmedCommit.class.getName());
+            "io.reprise.broker.ra.inbound.ahead.UnconfirmedCommit");
 
     private final Set<Thread> deliveryThreads = ConcurrentHashMap.newKeySet();
     private final BrokerThreads threads = new BrokerThreads("test-delivery");
@@ -49,15 +53,15 @@ final class ThreadedAdapter implements AutoCloseable {
     private final RepriseConnectionFactory factory;
     private final InboundDelivery inbound;
 
-    interface Listener {
+    public interface Listener {
         void onMessage(Message message) throws Exception;
     }
 
-    ThreadedAdapter(BrokerSpi broker, int maxThreads, InstantSource clock) {
+    public ThreadedAdapter(BrokerSpi broker, int maxThreads, InstantSource clock) {
         this(broker, maxThreads, clock, RepriseQueue::new);
     }
 
-    ThreadedAdapter(BrokerSpi broker, int maxThreads, InstantSource clock, DestinationResolver.Naming naming) {
+    public ThreadedAdapter(BrokerSpi broker, int maxThreads, InstantSource clock, DestinationResolver.Naming naming) {
         EngineAccess engine = new EngineAccess(server, () -> () -> broker);
         inbound = new InboundDelivery(
                 new AdapterEnvironment(
@@ -72,7 +76,7 @@ final class ThreadedAdapter implements AutoCloseable {
     }
 
     /** Returns when the bean is bound. */
-    EndpointActivation deploy(boolean transacted, Map<String, String> properties, Listener listener)
+    public EndpointActivation deploy(boolean transacted, Map<String, String> properties, Listener listener)
             throws ResourceException {
         TestContainer container = new TestContainer(TestTransactions.manager(), message -> {
             try {
@@ -92,7 +96,7 @@ final class ThreadedAdapter implements AutoCloseable {
     }
 
     /** Sends in the calling bean's transaction. */
-    void send(String queue, String text) throws Exception {
+    public void send(String queue, String text) throws Exception {
         XAJMSContext context = factory.createXAContext();
         Transaction transaction = TestTransactions.manager().getTransaction();
         afterTransaction(context::close);
@@ -101,7 +105,7 @@ final class ThreadedAdapter implements AutoCloseable {
     }
 
     /** Runs the action when JTA reports the end of the calling bean's transaction. */
-    static void afterTransaction(Runnable action) throws Exception {
+    public static void afterTransaction(Runnable action) throws Exception {
         TestTransactions.manager().getTransaction().registerSynchronization(new Synchronization() {
             @Override
             public void beforeCompletion() {}
@@ -114,15 +118,15 @@ final class ThreadedAdapter implements AutoCloseable {
     }
 
     /** Counts the delivery threads that wait for an outcome from the broker. */
-    long threadsInCommit() {
+    public long threadsInCommit() {
         return deliveryThreads.stream().filter(ThreadedAdapter::isInCommit).count();
     }
 
     /** Counts the delivery threads that work for a session. */
-    long threadsInSessions() {
+    public long threadsInSessions() {
         return deliveryThreads.stream()
                 .filter(thread -> Arrays.stream(thread.getStackTrace())
-                        .anyMatch(frame -> frame.getClassName().equals(SessionDelivery.class.getName())))
+                        .anyMatch(frame -> frame.getClassName().endsWith(".session.SessionDelivery")))
                 .count();
     }
 
@@ -133,7 +137,7 @@ final class ThreadedAdapter implements AutoCloseable {
                 && stack.stream().anyMatch(frame -> COMMITTERS.contains(frame.getClassName()));
     }
 
-    void undeployAll() {
+    public void undeployAll() {
         inbound.stopAll();
     }
 

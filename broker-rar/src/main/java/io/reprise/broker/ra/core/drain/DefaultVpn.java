@@ -21,7 +21,7 @@ import io.reprise.broker.ra.artemis.ArtemisQueue;
 import io.reprise.broker.ra.core.message.CoreNames;
 import io.reprise.broker.ra.core.message.MessageIdAliases;
 import io.reprise.broker.ra.core.message.TemporaryNames;
-import io.reprise.broker.ra.inbound.EndpointActivation;
+import io.reprise.broker.ra.inbound.activation.EndpointActivation;
 import io.reprise.broker.ra.jms.DeclaredQueues;
 import io.reprise.broker.ra.wire.WireClient;
 import java.util.List;
