@@ -52,6 +52,10 @@ public final class PackedMap {
         return Optional.ofNullable(table.first()).map(row -> row[0]);
     }
 
+    public int size() {
+        return table.size();
+    }
+
     public boolean isEmpty() {
         return table.isEmpty();
     }

@@ -120,6 +120,14 @@ final class Claims {
                         .thenComparingLong(EngineDelivery::token));
     }
 
+    /** Returns the ids of the messages that consumers other than beans have claimed. */
+    long[] idsOutsideBeans() {
+        return inFlight.entrySet().stream()
+                .filter(claim -> !claim.getValue().session.beanCommit().isBean())
+                .mapToLong(Map.Entry::getKey)
+                .toArray();
+    }
+
     boolean isClaimedAndNotFailed(long msgId) {
         Claim claim = inFlight.get(msgId);
         return claim != null && claim.returnState != DeliveryState.FAILED;

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.deliver;
 import io.reprise.broker.engine.deliver.failure.FailureVerdict;
 import io.reprise.broker.engine.deliver.failure.RecentFailures;
 import io.reprise.broker.engine.deliver.state.BacklogGenerations;
+import io.reprise.broker.engine.deliver.statistics.BacklogSetbacks;
 import io.reprise.broker.engine.deliver.statistics.BacklogTrend;
 import io.reprise.broker.engine.deliver.statistics.ConsumerOverride;
 import io.reprise.broker.engine.deliver.statistics.DispatchMetrics;
@@ -48,6 +49,7 @@ public final class EndpointDispatch {
     private final RemoteReturns remoteReturns;
     private final RecentFailures failures = new RecentFailures();
     private final BacklogTrend trend = new BacklogTrend();
+    private final BacklogSetbacks setbacks = new BacklogSetbacks();
     private volatile boolean receivesDeadLetters;
     private final OverlongDelays overlongDelays = new OverlongDelays(this);
     private volatile Optional<Discard> lastDiscard = Optional.empty();
@@ -384,7 +386,24 @@ public final class EndpointDispatch {
                     nowMillis,
                     metrics.waiting(storedSummary.messages()),
                     metrics.counters().acknowledged());
+            DueMessages due = due();
+            setbacks.add(new BacklogSetbacks.Sample(
+                    nowMillis,
+                    due.count(),
+                    due.firstMsgId(),
+                    storedSummary.newestMsgId(),
+                    metrics.counters().expired() + metrics.counters().overflowed()));
         }
+    }
+
+    public DueMessages due() {
+        synchronized (monitor) {
+            return DueMessages.of(monitor.messages(), storedSummary);
+        }
+    }
+
+    public BacklogSetbacks setbacks() {
+        return setbacks;
     }
 
     public BacklogTrend trend() {

@@ -3,155 +3,179 @@ package io.reprise.broker.engine.metrics;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.deliver.DueMessages;
 import io.reprise.broker.engine.deliver.statistics.DispatchCounters;
 import io.reprise.broker.engine.deliver.statistics.DispatchMetrics;
-import io.reprise.broker.engine.endpoint.EndpointConfig;
-import io.reprise.broker.engine.feature.VpnEpoch;
-import io.reprise.broker.engine.redelivery.ConditionCheck;
 import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointCondition;
-import io.reprise.broker.model.management.Statistic;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** The per-endpoint metrics of one VPN, limited to its deepest durable endpoints so that the number of series stays bounded. */
-public record EndpointSeries(List<Sample> samples, int omitted) {
-    private static final int MAX_ENDPOINTS = 500;
-
-    /** @param ageSeconds NaN if it cannot be read now */
-    record Sample(
+/** The per-endpoint metrics of one VPN, for the endpoints that the {@link EndpointSampler} has chosen. */
+public record EndpointSeries(List<Values> endpoints, int omitted, long omittedInTrouble, long temporaryInTrouble) {
+    /** The last three components are NaN if they cannot be read now. */
+    record Values(
             EndpointKind kind,
             String name,
-            long messages,
-            long bytes,
-            double ageSeconds,
-            int consumers,
-            long deadLettered,
-            DispatchCounters counters,
-            long usedBytes,
+            EndpointSummary stored,
+            DispatchMetrics metrics,
+            DueMessages due,
+            EndpointCondition condition,
             long quotaBytes,
-            EndpointCondition condition) {}
-
-    private record Candidate(EndpointConfig config, EndpointDispatch dispatch, EndpointSummary stats) {}
-
-    public static EndpointSeries of(VpnEpoch epoch) {
-        List<Candidate> candidates = new ArrayList<>();
-        for (EndpointConfig config : epoch.core().directory().all()) {
-            EndpointDispatch dispatch = epoch.core().dispatch().endpoint(config.id());
-            if (dispatch != null && !config.isTemporary()) {
-                candidates.add(new Candidate(config, dispatch, dispatch.storedSummary()));
-            }
+            long deadLettered,
+            double oldestSeconds,
+            double backlogSeconds,
+            double replayRemaining) {
+        DispatchCounters counters() {
+            return metrics.counters();
         }
-        List<Sample> samples = candidates.stream()
-                .sorted(Comparator.<Candidate>comparingLong(each -> -each.stats.messages())
-                        .thenComparingLong(each -> each.config.id()))
-                .limit(MAX_ENDPOINTS)
-                .map(each -> sample(each, epoch))
-                .toList();
-        return new EndpointSeries(samples, candidates.size() - samples.size());
-    }
 
-    private static Sample sample(Candidate endpoint, VpnEpoch epoch) {
-        long nowMillis = epoch.core().clock().millis();
-        double ageSeconds = new EngineTraffic(epoch)
-                .oldestMillis(endpoint.config, endpoint.dispatch).stream()
-                        .mapToDouble(millis -> millis == 0 ? 0 : Math.max(0, nowMillis - millis) / 1e3)
-                        .findAny()
-                        .orElse(Double.NaN);
-        DispatchMetrics metrics = endpoint.dispatch.metrics();
-        return new Sample(
-                endpoint.config.kind(),
-                endpoint.config.name(),
-                endpoint.stats.messages(),
-                endpoint.stats.sizeBytes(),
-                ageSeconds,
-                metrics.flows(),
-                endpoint.dispatch.traffic().get(Statistic.DEAD_LETTERED_MSGS),
-                metrics.counters(),
-                endpoint.stats.usedBytes(),
-                endpoint.config.settings().maxSpoolBytes(),
-                ConditionCheck.of(epoch, endpoint.dispatch).condition());
+        double backlog() {
+            return due.count() + stored.own().postponed() + (Double.isNaN(replayRemaining) ? 0 : replayRemaining);
+        }
     }
 
     static void register(PrometheusRegistry registry, EngineMetrics.Source<EndpointSeries> source) {
-        gauge(source, "messages", "Messages on the endpoint, including those in flight.", Sample::messages)
-                .register(registry);
-        gauge(source, "bytes", "Quota used by the endpoint.", Sample::bytes).register(registry);
-        gauge(
-                        source,
-                        "oldest_message_age_seconds",
-                        "Time since the endpoint's first message was published; 0 if empty, NaN if unreadable.",
-                        Sample::ageSeconds)
-                .register(registry);
-        gauge(source, "consumers", "Consumers bound to the endpoint.", Sample::consumers)
-                .register(registry);
-        gauge(source, "quota_bytes", "The endpoint's quota; 0 for a last-value queue.", Sample::quotaBytes)
-                .register(registry);
-        gauge(
-                        source,
-                        "quota_used_ratio",
-                        "The share of the quota that is used or reserved, where 1 is full; 0 for a last-value queue.",
-                        sample -> sample.quotaBytes == 0 ? 0 : sample.usedBytes / (double) sample.quotaBytes)
-                .register(registry);
-        counter(source, "published", "Messages that the endpoint accepted.", sample -> sample.counters.accepted())
-                .register(registry);
-        counter(
-                        source,
-                        "acknowledged",
-                        "Messages acknowledged on the endpoint.",
-                        sample -> sample.counters.acknowledged())
-                .register(registry);
-        counter(source, "redelivered", "Redeliveries from the endpoint.", sample -> sample.counters.redelivered())
-                .register(registry);
-        counter(
-                        source,
-                        "dead_lettered",
-                        "Messages moved from the endpoint to its dead message queue.",
-                        Sample::deadLettered)
-                .register(registry);
-        GaugeWithCallback.builder()
-                .name("reprise_endpoint_condition")
-                .help(
-                        "1 for the endpoint's current condition; see docs/monitoring.md. Its other conditions have no series.")
-                .labelNames("vpn", "kind", "endpoint", "condition", "severity")
-                .callback(callback -> source.forEach((vpn, series) -> series.samples.forEach(sample -> callback.call(
-                        1,
-                        vpn,
-                        sample.kind.name().toLowerCase(Locale.ROOT),
-                        sample.name,
-                        sample.condition.slug(),
-                        sample.condition.severity().slug()))))
-                .register(registry);
+        Declarations metrics = new Declarations(registry, source);
+        registerUsage(metrics);
+        registerStates(metrics);
+        registerBacklog(metrics);
+        registerCounters(metrics);
+        metrics.condition();
     }
 
-    private static CounterWithCallback.Builder counter(
-            EngineMetrics.Source<EndpointSeries> source, String name, String help, ToDoubleFunction<Sample> value) {
-        return CounterWithCallback.builder()
-                .name("reprise_endpoint_" + name + "_total")
-                .help(help)
-                .labelNames("vpn", "kind", "endpoint")
-                .callback(callback -> report(source, value, callback::call));
+    private static void registerUsage(Declarations metrics) {
+        metrics.gauge(
+                "messages", "Messages on the endpoint, including those in flight.", each -> each.stored.messages());
+        metrics.gauge("bytes", "Quota used by the endpoint.", each -> each.stored.sizeBytes());
+        metrics.gauge(
+                "oldest_message_age_seconds",
+                "Time since the endpoint's first message was published; 0 if empty, NaN if unreadable.",
+                Values::oldestSeconds);
+        metrics.gauge("consumers", "Consumers bound to the endpoint.", each -> each.metrics.flows());
+        metrics.gauge("quota_bytes", "The endpoint's quota; 0 for a last-value queue.", Values::quotaBytes);
+        metrics.gauge(
+                "quota_used_ratio",
+                "The share of the quota that is used or reserved, where 1 is full; 0 for a last-value queue.",
+                each -> each.quotaBytes == 0 ? 0 : each.stored.usedBytes() / (double) each.quotaBytes);
     }
 
-    private static GaugeWithCallback.Builder gauge(
-            EngineMetrics.Source<EndpointSeries> source, String name, String help, ToDoubleFunction<Sample> value) {
-        return GaugeWithCallback.builder()
-                .name("reprise_endpoint_" + name)
-                .help(help)
-                .labelNames("vpn", "kind", "endpoint")
-                .callback(callback -> report(source, value, callback));
+    /** These add up to {@code reprise_endpoint_messages}. */
+    private static void registerStates(Declarations metrics) {
+        metrics.gauge(
+                "ready_messages",
+                "Messages that are due, and that no consumer has received.",
+                each -> each.metrics.waiting(each.stored.messages()));
+        metrics.gauge(
+                "delivering_messages",
+                "Messages that consumers have received and not settled, or acknowledged in prepared transactions.",
+                each -> each.metrics.inFlight() + each.metrics.inDoubt());
+        metrics.gauge(
+                "scheduled_messages",
+                "Messages that wait for their delivery time.",
+                each -> each.metrics.delayed() - each.due.retrying());
+        metrics.gauge(
+                "retrying_messages",
+                "Failed messages that wait for their redelivery delay.",
+                each -> each.due.retrying());
+        metrics.gauge(
+                "held_messages", "Messages that are corrupt or cannot be dead-lettered.", each -> each.metrics.held());
     }
 
-    private static void report(
-            EngineMetrics.Source<EndpointSeries> source,
-            ToDoubleFunction<Sample> value,
-            GaugeWithCallback.Callback callback) {
-        source.forEach((vpn, series) -> series.samples.forEach(sample -> callback.call(
-                value.applyAsDouble(sample), vpn, sample.kind.name().toLowerCase(Locale.ROOT), sample.name)));
+    private static void registerBacklog(Declarations metrics) {
+        metrics.gauge(
+                "backlog_messages",
+                "Messages that are due and wait: those that are ready, unsettled outside a bean, postponed, or still to be"
+                        + " read by a replay.",
+                Values::backlog);
+        metrics.gauge(
+                "backlog_age_seconds",
+                "Time since the backlog's first message fell due, or its replay began; 0 without a backlog, NaN if unreadable.",
+                Values::backlogSeconds);
+        metrics.gauge(
+                "postponed_messages",
+                "New messages that wait behind the endpoint's replay.",
+                each -> each.stored.own().postponed());
+        metrics.gauge(
+                "replay_remaining_messages",
+                "Logged messages that the endpoint's replay has yet to read, whatever their topic; NaN if unreadable.",
+                Values::replayRemaining);
+        metrics.gauge(
+                "replay_pending_messages",
+                "Messages that the running replay has added, and that are still on the endpoint.",
+                each -> each.stored.replayedMessages());
+    }
+
+    private static void registerCounters(Declarations metrics) {
+        metrics.counter(
+                "published",
+                "Messages that the endpoint accepted.",
+                each -> each.counters().accepted());
+        metrics.counter(
+                "acknowledged",
+                "Messages acknowledged on the endpoint.",
+                each -> each.counters().acknowledged());
+        metrics.counter(
+                "redelivered",
+                "Redeliveries from the endpoint.",
+                each -> each.counters().redelivered());
+        metrics.counter(
+                "dead_lettered", "Messages moved from the endpoint to its dead message queue.", Values::deadLettered);
+        metrics.counter(
+                "expired",
+                "Messages that expired on the endpoint, whether they were moved or deleted.",
+                each -> each.counters().expired());
+        metrics.counter(
+                "overflowed",
+                "Messages evicted because the endpoint was full.",
+                each -> each.counters().overflowed());
+        metrics.counter(
+                "undeliverable",
+                "Messages that reached their delivery limit or were rejected, whether they were moved or deleted.",
+                each -> each.counters().undeliverable() + each.counters().consumerRejected());
+    }
+
+    private record Declarations(PrometheusRegistry registry, EngineMetrics.Source<EndpointSeries> source) {
+        void counter(String name, String help, ToDoubleFunction<Values> value) {
+            CounterWithCallback.builder()
+                    .name("reprise_endpoint_" + name + "_total")
+                    .help(help)
+                    .labelNames("vpn", "kind", "endpoint")
+                    .callback(callback -> report(value, callback::call))
+                    .register(registry);
+        }
+
+        void gauge(String name, String help, ToDoubleFunction<Values> value) {
+            GaugeWithCallback.builder()
+                    .name("reprise_endpoint_" + name)
+                    .help(help)
+                    .labelNames("vpn", "kind", "endpoint")
+                    .callback(callback -> report(value, callback))
+                    .register(registry);
+        }
+
+        void condition() {
+            GaugeWithCallback.builder()
+                    .name("reprise_endpoint_condition")
+                    .help(
+                            "1 for the endpoint's current condition; see docs/monitoring.md. Its other conditions have no series.")
+                    .labelNames("vpn", "kind", "endpoint", "condition", "severity")
+                    .callback(callback ->
+                            source.forEach((vpn, series) -> series.endpoints.forEach(sample -> callback.call(
+                                    1,
+                                    vpn,
+                                    sample.kind.name().toLowerCase(Locale.ROOT),
+                                    sample.name,
+                                    sample.condition.slug(),
+                                    sample.condition.severity().slug()))))
+                    .register(registry);
+        }
+
+        private void report(ToDoubleFunction<Values> value, GaugeWithCallback.Callback callback) {
+            source.forEach((vpn, series) -> series.endpoints.forEach(each -> callback.call(
+                    value.applyAsDouble(each), vpn, each.kind.name().toLowerCase(Locale.ROOT), each.name)));
+        }
     }
 }

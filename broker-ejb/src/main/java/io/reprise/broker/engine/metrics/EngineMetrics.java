@@ -27,6 +27,7 @@ import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.spi.wire.WireRegistry;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -97,6 +98,16 @@ public final class EngineMetrics {
                         "reprise_endpoints_omitted",
                         "Durable endpoints beyond the limit of per-endpoint series.",
                         EndpointSeries::omitted);
+        series(cached)
+                .gauge(
+                        "reprise_endpoints_omitted_in_trouble",
+                        "Omitted endpoints that are in trouble, and that the alert rules therefore cannot name.",
+                        EndpointSeries::omittedInTrouble);
+        series(cached)
+                .gauge(
+                        "reprise_temporary_subscriptions_in_trouble",
+                        "Non-durable subscriptions that are in trouble. They have no series of their own.",
+                        EndpointSeries::temporaryInTrouble);
     }
 
     public void registerMemory(MemoryBudget budget, BacklogMemory backlogs, ThreadFailures failures) {
@@ -183,8 +194,8 @@ public final class EngineMetrics {
         registry.register(new BeanMetrics(activations));
     }
 
-    public void registerListeners(WireRegistry wire) {
-        new WireMetrics(registry, wire).register();
+    public void registerListeners(WireRegistry wire, InstantSource clock) {
+        new WireMetrics(registry, wire, clock).register();
     }
 
     public void registerCluster(Supplier<List<NodeView>> nodes) {

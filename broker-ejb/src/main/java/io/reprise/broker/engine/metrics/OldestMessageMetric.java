@@ -6,13 +6,8 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.spi.management.Retention.OldestMessage;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
@@ -20,13 +15,10 @@ import java.util.function.Supplier;
  * the other, and a scrape that has waited briefly reports the previous results. Thread-safe.
  */
 final class OldestMessageMetric {
-
-    private static final long WAIT_MILLIS = 250;
-
     private final EngineMetrics.Source<Supplier<OldestMessage>> source;
     private final Executor background;
     private final Map<String, OldestMessage> latest = new ConcurrentHashMap<>();
-    private CompletableFuture<?> search = CompletableFuture.completedFuture(true);
+    private final BackgroundRefresh search = new BackgroundRefresh();
 
     OldestMessageMetric(EngineMetrics.Source<Supplier<OldestMessage>> source, Executor background) {
         this.source = source;
@@ -50,17 +42,7 @@ final class OldestMessageMetric {
         Map<String, Supplier<OldestMessage>> served = new HashMap<>();
         source.forEach(served::put);
         latest.keySet().retainAll(served.keySet());
-        if (!search.isDone()) {
-            return;
-        }
-        try {
-            search = CompletableFuture.runAsync(() -> served.forEach(this::examine), background);
-            search.get(WAIT_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | TimeoutException | RejectedExecutionException unfinished) {
-            // The previous results stay.
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        search.run(() -> served.forEach(this::examine), background);
     }
 
     private void examine(String vpn, Supplier<OldestMessage> finder) {

@@ -7,13 +7,18 @@ import io.reprise.broker.model.spi.wire.CloseReason;
 import io.reprise.broker.model.spi.wire.Protocol;
 import io.reprise.broker.model.spi.wire.Traffic;
 import io.reprise.broker.model.spi.wire.WireRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.EnumSet;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The metrics of the AMQP, MQTT and core listeners. They have no VPN label, because a socket has no VPN before login. */
-record WireMetrics(PrometheusRegistry registry, WireRegistry wire) {
+record WireMetrics(PrometheusRegistry registry, WireRegistry wire, InstantSource clock) {
 
     void register() {
         GaugeWithCallback.builder()
@@ -33,6 +38,14 @@ record WireMetrics(PrometheusRegistry registry, WireRegistry wire) {
                     }
                 }))
                 .register(registry);
+        GaugeWithCallback.builder()
+                .name("reprise_wire_certificate_remaining_seconds")
+                .help("Time until the certificate of a TLS listener expires; negative afterwards.")
+                .labelNames("listener")
+                .callback(callback -> certificateEnds()
+                        .forEach((scheme, end) -> callback.call(
+                                Duration.between(clock.instant(), end).toSeconds(), scheme)))
+                .register(registry);
         traffic(
                 "reprise_wire_received_messages_total",
                 "Messages received from AMQP, MQTT and core clients.",
@@ -49,6 +62,12 @@ record WireMetrics(PrometheusRegistry registry, WireRegistry wire) {
                 "reprise_wire_sent_bytes_total",
                 "Bytes sent to AMQP, MQTT and core clients, before encryption.",
                 Traffic::sentBytes);
+    }
+
+    private Map<String, Instant> certificateEnds() {
+        Map<String, Instant> ends = new TreeMap<>();
+        wire.certificateEnds().forEach((listener, end) -> end.ifPresent(time -> ends.put(listener.scheme(), time)));
+        return ends;
     }
 
     private long openConnections(Protocol protocol) {

@@ -30,6 +30,7 @@ import java.util.stream.Stream;
  */
 record EngineAdvice(Supplier<BrokerSpi> broker, Supplier<VpnCatalog> database, InstantSource clock) {
     private static final Duration MAX_POINT_AGE = Duration.ofDays(7);
+    private static final Duration CERTIFICATE_NOTICE = Duration.ofDays(31);
     private static final ObjectName DEFAULT_PROFILE = ObjectName.of(ObjectKind.ACL_PROFILE, "default");
 
     Checklist checklist() {
@@ -41,6 +42,7 @@ record EngineAdvice(Supplier<BrokerSpi> broker, Supplier<VpnCatalog> database, I
         checklist.registerForVpn("access rules", this::checkAccess);
         checklist.registerForVpn("replay log", this::checkReplayLog);
         checklist.register("listeners", (vpn, report) -> checkListeners(report));
+        checklist.register("certificates", (vpn, report) -> checkCertificates(report));
         return checklist;
     }
 
@@ -98,6 +100,28 @@ record EngineAdvice(Supplier<BrokerSpi> broker, Supplier<VpnCatalog> database, I
                         "Other hosts can connect without TLS.");
             }
         }
+    }
+
+    private void checkCertificates(Report report) {
+        Instant now = clock.instant();
+        broker.get()
+                .shared(WireRegistry.class, WireRegistry::new)
+                .certificateEnds()
+                .forEach((listener, end) -> {
+                    String subject = listener.uri().toString();
+                    if (end.isEmpty()) {
+                        report.add(
+                                AdviceCode.NOT_CHECKED,
+                                subject,
+                                "Its TLS context presents no certificate to this JVM's default client.");
+                    } else if (end.get().isBefore(now.plus(CERTIFICATE_NOTICE))) {
+                        String verb = end.get().isBefore(now) ? "expired" : "expires";
+                        report.add(
+                                AdviceCode.CERTIFICATE_EXPIRING,
+                                subject,
+                                "Its certificate " + verb + " at " + end.get() + ".");
+                    }
+                });
     }
 
     private static String label(String vpn) {

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
-import io.reprise.broker.engine.metrics.EndpointSeries;
+import io.reprise.broker.engine.metrics.EndpointSampler;
 import io.reprise.broker.engine.metrics.EngineMetrics;
 import io.reprise.broker.engine.metrics.EngineMetrics.Source;
 import io.reprise.broker.engine.retention.OldestMessageFinder;
@@ -16,7 +16,7 @@ import java.util.function.Function;
 record MetricSources(EngineBroker broker, VpnRegistry vpns) {
     void register(EngineMetrics metrics, OwnedVpn.EngineContext context, HistoryListMonitor history) {
         metrics.registerMemory(context.memory(), context.backlogMemory(), context.failures());
-        metrics.registerListeners(broker.shared(WireRegistry.class, WireRegistry::new));
+        metrics.registerListeners(broker.shared(WireRegistry.class, WireRegistry::new), context.clock());
         Activations activations = broker.shared(Activations.class, Activations::new);
         metrics.registerBeans(() -> activations.ofType(TimedActivation.class));
         metrics.registerDatabaseHistory(history::length);
@@ -30,7 +30,7 @@ record MetricSources(EngineBroker broker, VpnRegistry vpns) {
         metrics.registerLive(ofAll(VpnSupervisor::liveStatistics));
         metrics.registerReplayLogs(
                 wherePresent(vpn -> broker.administration(vpn).replayLogMetrics()));
-        metrics.registerEndpoints(ofOwned(EndpointSeries::of));
+        metrics.registerEndpoints(ofOwned(new EndpointSampler()::sample));
         metrics.registerStorage(ofOwned(OwnedVpn::storage));
         metrics.registerOldestMessages(
                 ofOwned(vpn -> new OldestMessageFinder(vpn.core())::find),

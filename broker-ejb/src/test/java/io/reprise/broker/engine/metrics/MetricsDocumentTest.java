@@ -3,8 +3,11 @@ package io.reprise.broker.engine.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.CommitListener;
+import io.reprise.broker.engine.deliver.DueMessages;
 import io.reprise.broker.engine.deliver.statistics.DispatchCounters;
+import io.reprise.broker.engine.deliver.statistics.DispatchMetrics;
 import io.reprise.broker.engine.room.BacklogMemory;
+import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.engine.state.StorageUsage;
 import io.reprise.broker.model.build.BuildInfo;
 import io.reprise.broker.model.documentation.CheckedInDocument;
@@ -23,12 +26,17 @@ import io.reprise.broker.model.spi.management.PushCounters;
 import io.reprise.broker.model.spi.management.Retention;
 import io.reprise.broker.model.spi.management.TimedActivation;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
+import io.reprise.broker.model.spi.wire.ListenerView;
+import io.reprise.broker.model.spi.wire.Protocol;
 import io.reprise.broker.model.spi.wire.WireRegistry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -59,18 +67,20 @@ class MetricsDocumentTest {
         metrics.registerEndpoints(sink -> sink.accept(
                 "default",
                 new EndpointSeries(
-                        List.of(new EndpointSeries.Sample(
+                        List.of(new EndpointSeries.Values(
                                 EndpointKind.QUEUE,
                                 "q",
+                                EndpointSummary.NONE,
+                                new DispatchMetrics(0, 0, 0, 0, 0, 0, 0, new DispatchCounters()),
+                                new DueMessages(0, 0, 0),
+                                EndpointCondition.OK,
                                 0,
                                 0,
                                 0,
                                 0,
-                                0,
-                                new DispatchCounters(),
-                                0,
-                                0,
-                                EndpointCondition.OK)),
+                                0)),
+                        0,
+                        0,
                         0)));
         metrics.registerStorage(sink -> sink.accept("default", new StorageUsage(0, 0, 0)));
         metrics.registerMemory(new MemoryBudget(0, task -> {}), new BacklogMemory(0), new ThreadFailures());
@@ -78,7 +88,9 @@ class MetricsDocumentTest {
         metrics.registerCluster(List::of);
         metrics.registerBeans(() -> List.of(new IdleBean(
                 new TimedActivation.Bean("default", "shop.OrderBean", EndpointKind.QUEUE, "q"), new MessageTimes())));
-        metrics.registerListeners(new WireRegistry());
+        WireRegistry wire = new WireRegistry();
+        wire.certificateRead(new ListenerView(Protocol.AMQP, true, "127.0.0.1", 5671), Optional.of(Instant.EPOCH));
+        metrics.registerListeners(wire, InstantSource.system());
         metrics.registerPushes(sink -> sink.accept("default", List.of(new PushCounters().snapshot())));
         metrics.registerLive(sink -> sink.accept("default", LiveStatistics.NONE));
         CommitListener listener = metrics.commitListener("default");

@@ -21,11 +21,14 @@ import org.jspecify.annotations.Nullable;
 /** One listening port. While it cannot be opened, an alarm reports the reason. Guarded by the {@link WireServer}. */
 final class Listener {
     private static final System.Logger LOG = SafeLogger.of(Listener.class);
+    private static final int CHECKS_BETWEEN_CERTIFICATES = 15;
 
     private final WireContext context;
     private final ListenerView configured;
     private final BiConsumer<Channel, ListenerView> acceptor;
     private @Nullable Channel socket;
+    private @Nullable SSLContext sslContext;
+    private int checksUntilCertificate;
     private volatile ListenerView view;
 
     Listener(WireContext context, ListenerView configured, BiConsumer<Channel, ListenerView> acceptor) {
@@ -43,12 +46,10 @@ final class Listener {
         }
         Alarms alarms = context.broker().shared(Alarms.class, Alarms::new);
         try {
-            socket = bind(
-                    view.tls()
-                            ? context.host()
-                                    .sslContexts()
-                                    .apply(context.settings().sslContext())
-                            : null);
+            sslContext = view.tls()
+                    ? context.host().sslContexts().apply(context.settings().sslContext())
+                    : null;
+            socket = bind(sslContext);
         } catch (IOException | RuntimeException e) {
             alarms.raise(
                     AlarmCode.LISTENER_DOWN,
@@ -67,6 +68,15 @@ final class Listener {
                 context.clock().instant());
         context.registry().listenerOpened(view);
         LOG.log(System.Logger.Level.INFO, "Listening on " + view.uri());
+    }
+
+    /** Called every second. Opens the port if necessary, and notices a renewed certificate. Blocks. */
+    void check() {
+        open();
+        if (socket != null && sslContext != null && checksUntilCertificate-- == 0) {
+            checksUntilCertificate = CHECKS_BETWEEN_CERTIFICATES;
+            context.registry().certificateRead(view, PresentedCertificate.endOf(sslContext));
+        }
     }
 
     private Channel bind(@Nullable SSLContext tls) throws IOException {

@@ -131,7 +131,7 @@ public final class WireServer implements AutoCloseable {
 
     private void check() {
         try {
-            retryListeners();
+            checkListeners();
             context.logins().recheck(connections);
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.WARNING, "The periodic check of the listeners failed", e);
@@ -140,9 +140,9 @@ public final class WireServer implements AutoCloseable {
         }
     }
 
-    private synchronized void retryListeners() {
+    private synchronized void checkListeners() {
         if (!closed) {
-            listeners.forEach(Listener::open);
+            listeners.forEach(Listener::check);
         }
     }
 

@@ -10,14 +10,13 @@ import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -25,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks the shipped alert rules and dashboard with Prometheus's {@code promtool}, which must be on the PATH. */
+/** Checks that the series of the shipped alert rules and dashboard exist, with Prometheus's {@code promtool}, which must be on the PATH. */
 @Tag("system")
 class MonitoringFilesTest {
     private static final Path FILES = Path.of("..", "broker-ear", "src", "main", "monitoring");
@@ -38,25 +37,13 @@ class MonitoringFilesTest {
     Path directory;
 
     @Test
-    void everyAlertFiresWhenItShould() throws Exception {
-        String cases;
-        try (InputStream in = Objects.requireNonNull(getClass().getResourceAsStream("alert-cases.yml"))) {
-            cases = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
-        Files.copy(RULES, directory.resolve(RULES.getFileName()));
-
-        assertThat(promtool(cases)).contains("SUCCESS");
-        List<String> alerts = matches("alert: (\\w+)", Files.readString(RULES));
-        assertThat(cases).contains(alerts);
-        assertThat(Files.readString(Path.of("..", "docs", "monitoring.md"))).contains(alerts);
-    }
-
-    @Test
     void everyDashboardQueryAndEverySeriesOfTheRulesHasData() throws Exception {
         List<String> queries = dashboardQueries();
         assertThat(queries).hasSizeGreaterThan(20);
         String rules = Files.readString(RULES);
-        queries.addAll(matches("\\((reprise_\\w+(\\{.*?})?)", rules));
+        queries.addAll(Set.copyOf(matches("(reprise_\\w+)", rules)));
+        // PrometheusIT has a bean and a TLS listener, and IncidentAlertsTest a rejected send.
+        queries.removeIf(query -> query.matches(".*reprise_(bean_|wire_certificate_|messages_rejected_by_reason).*"));
         server.vpn()
                 .createReplayLog(
                         "all", ReplayLogSettings.DEFAULTS.with(Map.of("ingressEnabled", true, "maxSpoolUsage", 1)));

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -145,6 +146,10 @@ public final class UndeliverableMessages {
     /** Removes a message that has left the endpoint, and returns whether it was present. */
     public boolean forget(long msgId) {
         return clearInDoubt(msgId) || corrupt.remove(msgId) || takeDead(msgId) || reserved.remove(msgId) != null;
+    }
+
+    public LongStream inDoubtIds() {
+        return inDoubt.stream().mapToLong(Long::longValue);
     }
 
     public int inDoubtCount() {

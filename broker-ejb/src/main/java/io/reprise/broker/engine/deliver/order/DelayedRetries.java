@@ -27,6 +27,10 @@ public final class DelayedRetries {
         return removed;
     }
 
+    public int size() {
+        return ids.size();
+    }
+
     public boolean isEmpty() {
         return ids.isEmpty();
     }

@@ -58,6 +58,9 @@ public enum AdviceCode {
             "Admit each client with 'reprise vpn admit', and close the VPN, as 'reprise server install --production' does. Do not restrict the profile default, which beans use too.",
             "security.md#closed-vpns"),
     LISTENER_WITHOUT_TLS("Use TLS on each listener that other hosts reach.", "listeners.md#tls-and-other-hosts"),
+    CERTIFICATE_EXPIRING(
+            "Replace the key store, and let Elytron load it. No restart is needed.",
+            "listeners.md#renew-a-certificate"),
     NO_REPLAY_LOG(
             "Create a replay log with 'reprise log create', and keep it enabled.", "replay.md#create-a-replay-log"),
     NO_RECENT_RESTORE_POINT(

@@ -1,7 +1,9 @@
 package io.reprise.broker.model.spi.wire;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -13,6 +15,7 @@ public final class WireRegistry {
     private final Map<Long, Registered> connections = new ConcurrentSkipListMap<>();
     private final Map<Protocol, Traffic> traffic = new ConcurrentHashMap<>();
     private final Map<Cause, Long> closed = new ConcurrentHashMap<>();
+    private final Map<ListenerView, Optional<Instant>> certificateEnds = new ConcurrentHashMap<>();
     private final HttpUpgrades upgrades = new HttpUpgrades();
 
     private record Registered(ConnectionView view, Runnable disconnect) {}
@@ -25,6 +28,16 @@ public final class WireRegistry {
 
     public void listenerClosed(ListenerView listener) {
         listeners.remove(listener);
+        certificateEnds.remove(listener);
+    }
+
+    /** Records when the certificate of an open TLS listener expires; empty if it could not be read. */
+    public void certificateRead(ListenerView listener, Optional<Instant> end) {
+        certificateEnds.put(listener, end);
+    }
+
+    public Map<ListenerView, Optional<Instant>> certificateEnds() {
+        return Map.copyOf(certificateEnds);
     }
 
     public List<ListenerView> listeners() {
