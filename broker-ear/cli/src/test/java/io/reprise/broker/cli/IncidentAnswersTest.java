@@ -130,6 +130,17 @@ class IncidentAnswersTest {
     }
 
     @Test
+    void aScriptThatPrunesASubscriptionInUseIsWarnedAndSucceeds() {
+        broker.answerSemp(
+                "config/definitions",
+                "{'applied':false,'deleteCount':1,'changes':[{'action':'delete','msgVpnName':'shop','owner':'q',"
+                        + "'name':'news','bindCount':2,'consumers':['Mail','Audit']}]}");
+
+        assertThat(broker.run(0, "definitions apply - --prune --yes", "{}"))
+                .contains("Warning: VPN 'shop': pruning 'news' from 'q' stops these messages for 2 consumers");
+    }
+
+    @Test
     void aScriptThatReplacesAReplayIsWarnedAndSucceeds() {
         broker.answerSemp("action/" + VPN + "queues/q/startReplay", "{'replacesReplay':true,'replacedMsgCount':5}");
 
