@@ -16,6 +16,7 @@ import io.reprise.broker.ra.fake.ManualAdapterExecutor;
 import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.TestContainer;
 import io.reprise.broker.ra.fake.TestTransactions;
+import io.reprise.broker.ra.inbound.activation.EndpointActivation;
 import io.reprise.broker.ra.live.MirroredPrices;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -147,7 +148,7 @@ class MirrorBeanTest {
         start();
 
         assertThat(broker.shared(Activations.class, Activations::new).ofType(EndpointActivation.class))
-                .map(activation -> DeployedBeans.describe(activation.profile()).endpointName())
+                .map(activation -> activation.profile().describe().endpointName())
                 .containsExactly(DeployedApplication.Bean.MIRROR);
     }
 
