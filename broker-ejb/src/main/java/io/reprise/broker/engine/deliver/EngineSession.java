@@ -72,6 +72,9 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     /** Used only by the receiving thread. */
     private boolean hasTaken;
 
+    /** Whether its next take prefetches nothing. Guarded by the {@link DispatchMonitor}. */
+    boolean takesOnlyOne;
+
     EngineSession(EndpointDispatch dispatch, EngineFlow flow) {
         this(dispatch, flow, new BeanCommit());
     }

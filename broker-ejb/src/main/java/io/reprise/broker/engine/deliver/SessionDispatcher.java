@@ -65,6 +65,7 @@ final class SessionDispatcher {
                     : FreeMessages.NONE;
             monitor.waiting().caughtUp |= mayTake && msgId == FreeMessages.NONE;
             if (msgId != FreeMessages.NONE && msgId != MessageStateTable.SEARCHING) {
+                session.takesOnlyOne = false;
                 monitor.waiting().served(session);
                 if (!monitor.turns().isEmpty()) {
                     monitor.turns().taken(session, !monitor.messages().hasAny());
@@ -88,7 +89,8 @@ final class SessionDispatcher {
 
     /** Prefetching is off while any flow has a selector, because selectors see only free messages, while sessions take turns, for a failing bean and in a redo. */
     private int prefetch(EngineSession session) {
-        return monitor.messages().free().hasScans()
+        return session.takesOnlyOne
+                        || monitor.messages().free().hasScans()
                         || monitor.turns().isContested()
                         || session.flow().isFailing()
                         || monitor.redo().beansTakeTurns()
@@ -210,7 +212,10 @@ final class SessionDispatcher {
 
     /** Returns a session's prefetched messages uncounted, and signals the sessions that can take them. */
     void releasePrefetched(EngineSession session) {
-        monitor.change(() -> monitor.messages().buffers().release(session));
+        monitor.change(() -> {
+            monitor.messages().buffers().release(session);
+            session.takesOnlyOne = true;
+        });
     }
 
     /** Unregisters a closed session, and returns its prefetched messages uncounted. */

@@ -83,7 +83,10 @@ public interface ConsumerSession extends AutoCloseable {
     /** Withdraws {@link #whenAvailable}, so that a wake-up goes to another session. */
     void cancelWait();
 
-    /** Returns the messages that are prefetched for this session, which will take none for a while. Does not block. */
+    /**
+     * Returns the messages that are prefetched for this session, which will take none for a while, and ends its read-ahead. Its next take
+     * prefetches nothing, so that a session that calls this after each message does not move a whole buffer each time. Does not block.
+     */
     void releasePrefetched();
 
     /** Runs the callback when the flow or session closes, possibly more than once. The callback must not block. */

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * <ol>
  *   <li>A session that only waits for the broker's commit gives up its turn.
  *   <li>That turn stays free while another session has found no message. Otherwise the session that has waited least gets it, or a new, spare one.
- *   <li>After its commit, the session takes a free turn. If there is none, it returns its prefetched messages, and waits without a thread.
+ *   <li>After its commit, the session takes a free turn, or waits for one without a thread.
  *   <li>A session that has waited for long is closed, so the bean keeps only the spares that it needs. At least {@code maxSession} remain.
  *   <li>When the flow has ended, each turn passes to the next flow as soon as no session has it.
  * </ol>

@@ -186,7 +186,8 @@ public final class PresenterFactory {
         // Each spare session would add its own consumerMaxRate.
         return settings.maxRatePerSecond() > 0
                 ? RunAhead.never(timer)
-                : RunAhead.withSpareSessions(new TurnHandover(seat, flow.unconfirmed(), this::mustKeepTurn), timer);
+                : RunAhead.withSpareSessions(
+                        new TurnHandover(receiver, seat, flow.unconfirmed(), this::mustKeepTurn), timer);
     }
 
     /** A bean that sets {@code maxUnconfirmedMessages} itself accepts that {@code maxSession} does not limit what runs after a commit. */

@@ -108,7 +108,6 @@ final class SessionDelivery implements ConsumerHandler {
 
     private void continueAfter(Duration pause) {
         if (!seat.takeTurn(() -> requestAfter(pause), this::stop)) {
-            receiver.releasePrefetched();
             return;
         }
         if (pause.isZero() && (System.nanoTime() - sliceEndNanos <= 0 || executor.waitingTasks() == 0)) {

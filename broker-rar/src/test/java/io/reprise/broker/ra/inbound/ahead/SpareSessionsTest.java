@@ -60,9 +60,8 @@ class SpareSessionsTest {
             step();
         }
 
-        // One session prefetches them all. The others overtake each while it commits, but do not all get a turn in
-        // between.
-        assertThat(received).hasSizeLessThanOrEqualTo(URGENT_MESSAGES * (1 + SPARES / 2));
+        // A session may prefetch some, and the other turn goes on during its call.
+        assertThat(received).hasSizeLessThanOrEqualTo(URGENT_MESSAGES * MAX_SESSION);
     }
 
     @Test
@@ -71,8 +70,7 @@ class SpareSessionsTest {
 
         step();
 
-        // Over a link, the last session's messages may still be on their way back.
-        assertThat(flow().bufferedMsgCount()).isLessThanOrEqualTo((MAX_SESSION + 1) * flow().prefetch());
+        assertThat(flow().bufferedMsgCount()).isLessThanOrEqualTo(MAX_SESSION * flow().prefetch());
     }
 
     @Test
