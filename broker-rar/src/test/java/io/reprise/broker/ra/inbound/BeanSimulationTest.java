@@ -4,6 +4,7 @@ import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.fixture.Latches;
 import io.reprise.broker.engine.fixture.ScriptedBean;
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.StoredMessage;
@@ -12,10 +13,13 @@ import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.management.ServerCommits.Unfinished;
 import io.reprise.broker.model.testing.Seeds;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.inbound.activation.EndpointActivation;
+import io.reprise.broker.ra.xa.Branch;
+import io.reprise.broker.ra.xa.BranchRegistry;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -24,8 +28,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -33,6 +39,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A bean that runs ahead drains a queue in a cluster of three, through random faults. The seed fixes its settings and the faults, but not the
@@ -62,7 +69,9 @@ class BeanSimulationTest {
     private final Semaphore allowedCalls = new Semaphore(0);
 
     private boolean mayRepeat;
+    private volatile IntConsumer duringCall = number -> {};
 
+    /** @param bound 0 for the default, with which {@code maxSession} also limits the bean's synchronization */
     private record Bean(boolean transacted, int sessions, int bound, boolean grouped) {
         boolean sendsFor(int number) {
             return transacted && number % 7 == 0;
@@ -70,9 +79,12 @@ class BeanSimulationTest {
 
         Map<String, String> properties() {
             return Map.of(
-                    "destinationLookup", "q",
-                    "maxSession", String.valueOf(sessions),
-                    "maxUnconfirmedMessages", String.valueOf(bound));
+                    "destinationLookup",
+                    "q",
+                    "maxSession",
+                    String.valueOf(sessions),
+                    "maxUnconfirmedMessages",
+                    bound == 0 ? "" : String.valueOf(bound));
         }
     }
 
@@ -94,6 +106,16 @@ class BeanSimulationTest {
     void noMessageIsLostOrOvertakenAndNoTransactionTakesEffectTwice(long seed) throws Exception {
         Random random = new Random(seed * 0x9E3779B97F4A7C15L);
         Bean bean = new Bean((seed & 1) == 0, (seed & 2) == 0 ? 1 : 3, 1 + random.nextInt(40), (seed & 4) == 0);
+        drainThroughFaults(bean, random);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void maxSessionLimitsSynchronizationsThroughFaults(boolean grouped) throws Exception {
+        drainThroughFaults(new Bean(true, 2, 0, grouped), new Random(Seeds.seed()));
+    }
+
+    private void drainThroughFaults(Bean bean, Random random) throws Exception {
         boolean onlyCleanSteps = random.nextInt(3) == 0;
         fillQueue(bean);
         EndpointActivation activation = deploy(bean);
@@ -127,6 +149,81 @@ class BeanSimulationTest {
         awaitEmptyQueue();
 
         audit(bean, bean + " after a handover");
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aStopThatTimesOutInAnOutageLosesNothing(long seed) throws Exception {
+        Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+        Bean bean = new Bean((seed & 1) == 0, (seed & 2) == 0 ? 1 : 3, 1 + random.nextInt(40), (seed & 4) == 0);
+        fillQueue(bean);
+        mayRepeat = true;
+        allowedCalls.release(1_000_000);
+
+        for (int stop = 0; stop < 3; stop++) {
+            AtomicInteger callsLeft = new AtomicInteger(1 + random.nextInt(CALLS_PER_STEP));
+            CountDownLatch outage = new CountDownLatch(1);
+            duringCall = number -> {
+                if (callsLeft.decrementAndGet() == 0) {
+                    cluster.catalog().store(VPN).beginOutage();
+                    outage.countDown();
+                }
+            };
+            deploy(bean, Map.of("stopTimeout", String.valueOf(1 + random.nextInt(20))));
+            Latches.await(outage);
+            adapter.undeployAll();
+            cluster.catalog().store(VPN).endOutage();
+            soon().until(() -> adapter.threadsInSessions() == 0);
+        }
+        deploy(bean);
+        awaitEmptyQueue();
+
+        audit(bean, bean + " after three stops");
+    }
+
+    /** A group's call is in the transaction log until a step recovers it. The other groups must go on meanwhile. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20})
+    void onlyItsOwnGroupWaitsForAnUnfinishedCommit(int bound) throws Exception {
+        Random random = new Random(Seeds.seed() + bound);
+        Bean bean = new Bean(true, 3, bound, true);
+        fillQueue(bean);
+        List<Unfinished> log = new CopyOnWriteArrayList<>();
+        ThreadLocal<Branch> branch = new ThreadLocal<>();
+        BranchRegistry.of(node.broker()).setDecisionsIfAbsent(new ScriptedLog(log, branch::set));
+        AtomicInteger toInterrupt = new AtomicInteger(-1);
+        List<Integer> overtaking = new CopyOnWriteArrayList<>();
+        duringCall = number -> {
+            if (log.stream().anyMatch(commit -> Integer.parseInt(commit.id()) % GROUPS == number % GROUPS)) {
+                overtaking.add(number);
+            }
+            if (toInterrupt.compareAndSet(number % GROUPS, -1)) {
+                branch.get().markCommitUnfinished(String.valueOf(number));
+                log.add(new Unfinished(String.valueOf(number), VPN, "Shop", "q"));
+            }
+        };
+        EndpointActivation activation = deploy(bean);
+
+        for (int step = 0; step < 4; step++) {
+            toInterrupt.set(random.nextInt(GROUPS));
+            while (log.isEmpty()) {
+                allowCalls(1);
+            }
+            act(random.nextInt(3), activation, random);
+            allowCalls(1 + random.nextInt(8));
+            log.clear();
+        }
+        allowedCalls.release(1_000_000);
+        awaitEmptyQueue();
+
+        assertThat(overtaking).as("after %s", steps).isEmpty();
+        audit(bean, bean + " after " + steps);
+    }
+
+    private void allowCalls(int count) {
+        int target = calls.size() + count;
+        allowedCalls.release(count);
+        soon().until(() -> calls.size() >= target);
     }
 
     /** The queue allows one attempt, so any counted failure makes a dead letter. */
@@ -269,17 +366,28 @@ class BeanSimulationTest {
     }
 
     private EndpointActivation deploy(Bean bean) throws Exception {
-        return adapter.deploy(bean.transacted(), bean.properties(), message -> {
+        return deploy(bean, Map.of());
+    }
+
+    private EndpointActivation deploy(Bean bean, Map<String, String> moreProperties) throws Exception {
+        Map<String, String> properties = new HashMap<>(bean.properties());
+        properties.putAll(moreProperties);
+        return adapter.deploy(bean.transacted(), properties, message -> {
             mostRunning.accumulateAndGet(running.incrementAndGet(), Math::max);
             try {
                 allowedCalls.acquire();
                 int number = Integer.parseInt(message.getBody(String.class));
+                duringCall.accept(number);
                 calls.add(number);
                 if (bean.sendsFor(number)) {
                     adapter.send("out", String.valueOf(number));
                 }
             } finally {
-                running.decrementAndGet();
+                if (bean.bound() == 0) {
+                    ThreadedAdapter.afterTransaction(running::decrementAndGet);
+                } else {
+                    running.decrementAndGet();
+                }
             }
         });
     }

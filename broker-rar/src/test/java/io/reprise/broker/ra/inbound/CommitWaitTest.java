@@ -9,7 +9,6 @@ import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.EndpointCondition;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
-import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.management.ServerCommits.Unfinished;
 import io.reprise.broker.model.topic.TopicName;
@@ -24,7 +23,6 @@ import io.reprise.broker.ra.fake.TestTransactions;
 import io.reprise.broker.ra.inbound.activation.EndpointActivation;
 import io.reprise.broker.ra.xa.Branch;
 import io.reprise.broker.ra.xa.BranchRegistry;
-import io.reprise.broker.ra.xa.DecisionHost;
 import jakarta.jms.MessageListener;
 import jakarta.transaction.Synchronization;
 import java.time.InstantSource;
@@ -34,7 +32,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import javax.naming.NameNotFoundException;
-import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -215,7 +212,7 @@ class CommitWaitTest {
     }
 
     private InboundDelivery deploy(int sessions) throws Exception {
-        BranchRegistry.of(broker.spi()).setDecisionsIfAbsent(new ScriptedLog());
+        BranchRegistry.of(broker.spi()).setDecisionsIfAbsent(new ScriptedLog(log, this::interruptIfDue));
         vpn.createQueue("q");
         List.of("a", "b", "c").forEach(this::publish);
 
@@ -238,34 +235,11 @@ class CommitWaitTest {
         executor.runAll();
     }
 
-    private final class ScriptedLog implements DecisionHost {
-        @Override
-        public void branchBegan(Branch branch, String vpnName) {
-            if (interruptsNextCommit) {
-                interruptsNextCommit = false;
-                branch.markCommitUnfinished("own");
-                log.add(new Unfinished("own", vpnName, "Shop", "q"));
-            }
-        }
-
-        @Override
-        public List<Unfinished> unfinished(String vpnName) {
-            return log;
-        }
-
-        @Override
-        public List<BranchId> recover() {
-            return List.of();
-        }
-
-        @Override
-        public boolean commit(BranchId xid) {
-            return false;
-        }
-
-        @Override
-        public boolean protects(Xid xid) {
-            return false;
+    private void interruptIfDue(Branch branch) {
+        if (interruptsNextCommit) {
+            interruptsNextCommit = false;
+            branch.markCommitUnfinished("own");
+            log.add(new Unfinished("own", Broker.DEFAULT_VPN, "Shop", "q"));
         }
     }
 }
