@@ -38,7 +38,7 @@ public enum ActivationProperty {
     ACKNOWLEDGE_MODE(
             "acknowledgeMode",
             choice("Auto-acknowledge", "Dups-ok-acknowledge").byDefault("Auto-acknowledge"),
-            "How a delivery without a transaction is acknowledged: after each message, or in batches."),
+            "Whether deliveries without a transaction are acknowledged singly or in batches. In both modes, a bean may get its next message [before the acknowledgement is on disk](../guarantees.md#what-a-crash-repeats)."),
     SUBSCRIPTION_DURABILITY(
             "subscriptionDurability",
             choice("Durable", "NonDurable").byDefault("NonDurable"),
@@ -129,7 +129,7 @@ public enum ActivationProperty {
     MAX_UNCONFIRMED_MESSAGES(
             UnconfirmedMessages.PROPERTY,
             range(0, 1_000).byDefault(UnconfirmedMessages.DEFAULT_LIMIT, "; 0 with one session"),
-            "How many finished messages may wait for the disk while the bean [gets its next ones](../jakarta-messaging.md#making-a-bean-faster). A crash can repeat them."),
+            "How many finished messages may wait for the disk while the bean [gets its next ones](../jakarta-messaging.md#running-ahead-of-the-disk). A crash can repeat them. A transacted bean with several sessions has at most 32. If such a bean sets it itself, `maxSession` does not limit its [code after a commit](../jakarta-messaging.md#code-that-runs-after-the-commit)."),
     SHARED_DATA_SOURCE(
             "sharedDataSource",
             described("the JNDI name of a JTA datasource; `none`")
@@ -174,8 +174,7 @@ public enum ActivationProperty {
                     + " two messages. With 0, only outages pause the bean."),
     FAILURE_PAUSE_INTERVAL(
             "failurePauseInterval",
-            milliseconds(", or a duration such as `1s` or `PT1S`; 0 means no limit")
-                    .byDefault(0),
+            milliseconds(", or a duration such as `1s` or `PT1S`").byDefault(0),
             "Time between the [probes](../redelivery.md#outages) of a paused bean. With 0, a bean is probed every 10 s"
                     + " after a recognised outage, and otherwise waits for an administrator."),
     OUTAGE_EXCEPTIONS(
