@@ -430,6 +430,11 @@ final class VpnSupervisor implements LocalVpn {
 
     /** Records why the VPN could not be opened, and logs each cause once. */
     private synchronized void recordOpenFailure(RuntimeException e) {
+        if (status == VpnStatus.STOPPED) {
+            // The stop may have closed the database under this attempt, and no other follows.
+            LOG.log(System.Logger.Level.INFO, "VPN ''{0}'' was stopped while it was opening: {1}", vpn, e.getMessage());
+            return;
+        }
         boolean ownedElsewhere = e instanceof BrokerException refused && refused.code() == ErrorCode.LIVE_OWNER_EXISTS;
         standby = ownedElsewhere;
         String cause = DamagedVpn.withRemedy(e);
