@@ -56,6 +56,9 @@ class CrashIT {
         Random random = new Random(seed);
         List<String> publishers = new ArrayList<>();
         Ledger ledger = new Ledger(stack.applicationDatabase()::connect);
+        List<String> stalledSenders = new ArrayList<>(stack.stallSenders("stored"));
+        Awaitility.await("the broker to prepare beside the database")
+                .until(stack.client()::preparedBranches, count -> count == SenderPosition.values().length);
 
         for (int round = 1; round <= Campaign.rounds(); round++) {
             int target = Campaign.randomMessageCount(random);
@@ -66,6 +69,9 @@ class CrashIT {
             stack.stallInEveryPhase();
             if (includesBeansAhead(round)) {
                 runAheadOfStalledDatabase();
+                // These get to their positions only because their resources vote before the broker's prepare is
+                // durable.
+                stalledSenders.addAll(stack.stallSenders("unstored" + round));
                 stack.killServer();
                 stack.resumeDatabase();
             } else {
@@ -85,6 +91,9 @@ class CrashIT {
             }
         }
 
+        for (String sender : stalledSenders) {
+            ledger.checkRolledBack(sender);
+        }
         Campaign.log(stack.checkCounts().summary());
         CampaignPage.report("Kills of the server, XA datasource", Campaign.rounds() + " kills", ledger.summary());
     }

@@ -74,7 +74,9 @@ class CrashPoint implements XAResource {
     private static final int DEFERRALS = 10;
 
     private final CommitPhase phase;
-    private boolean stalls;
+
+    /** Empty unless the resource blocks until the kill. */
+    private String stallName = "";
 
     private CrashPoint(CommitPhase phase) {
         this.phase = phase;
@@ -107,7 +109,7 @@ class CrashPoint implements XAResource {
         });
     }
 
-    private void enlistNow(TransactionManager transactions) {
+    void enlistNow(TransactionManager transactions) {
         try {
             if (!transactions.getTransaction().enlistResource(this)) {
                 throw new IllegalStateException("The transaction has refused the crash point");
@@ -204,16 +206,23 @@ class CrashPoint implements XAResource {
             if (phase.isEnlistedAfterDatabase() == afterDatabase
                     && LoadFolder.stallRequest(phase).toFile().delete()) {
                 CrashPoint point = at(phase);
-                point.stalls = true;
+                point.stallName = phase.name();
                 return Optional.of(point);
             }
         }
         return Optional.empty();
     }
 
+    /** Returns a resource that blocks in its prepare, wherever it is enlisted, and reports that under the name. */
+    static CrashPoint stallingInPrepare(String name) {
+        CrashPoint point = at(CommitPhase.MIDDLE_PREPARE);
+        point.stallName = name;
+        return point;
+    }
+
     private void stallUntilKilled() throws IOException {
         Files.writeString(
-                LoadFolder.stalled(ProcessHandle.current().pid(), phase), String.valueOf(countLaterResources()));
+                LoadFolder.stalled(ProcessHandle.current().pid(), stallName), String.valueOf(countLaterResources()));
         while (true) {
             LockSupport.park();
         }
@@ -252,7 +261,7 @@ class CrashPoint implements XAResource {
         }
         holdIfRequested();
         try {
-            if (stalls) {
+            if (!stallName.isEmpty()) {
                 stallUntilKilled();
             }
             if (Files.deleteIfExists(LoadFolder.armed())) {

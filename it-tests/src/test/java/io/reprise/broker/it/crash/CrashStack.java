@@ -23,6 +23,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -217,15 +218,36 @@ final class CrashStack implements AutoCloseable {
     void stallInEveryPhase() throws IOException {
         for (CrashPoint.CommitPhase phase : CrashPoint.CommitPhase.values()) {
             Files.createFile(LoadFolder.stallRequest(phase));
-            Path stalled = LoadFolder.stalled(server.pid(), phase);
-            Awaitility.await("a transaction to stall at " + phase)
-                    .atMost(TIMEOUT)
-                    .until(() -> stalled.toFile().length() > 0);
-            assertThat(Files.readString(stalled))
-                    .as("resources after the crash point at %s", phase)
-                    .asInt()
-                    .isEqualTo(phase.laterResources());
+            awaitStall(phase.name(), phase.laterResources());
         }
+    }
+
+    /**
+     * Blocks a sender's transaction in each position, until the server is killed.
+     *
+     * @param label the prefix of the senders' names, which must not be reused
+     * @return those names
+     */
+    List<String> stallSenders(String label) throws IOException {
+        List<String> senders = new ArrayList<>();
+        for (SenderPosition position : SenderPosition.values()) {
+            String sender = label + "-" + position;
+            Publishers.stall(server.httpUri(), sender, position);
+            awaitStall(sender, position.laterResources());
+            senders.add(sender);
+        }
+        return senders;
+    }
+
+    private void awaitStall(String name, int laterResources) throws IOException {
+        Path stalled = LoadFolder.stalled(server.pid(), name);
+        Awaitility.await("a transaction to stall at " + name)
+                .atMost(TIMEOUT)
+                .until(() -> stalled.toFile().length() > 0);
+        assertThat(Files.readString(stalled))
+                .as("resources after the crash point at %s", name)
+                .asInt()
+                .isEqualTo(laterResources);
     }
 
     /** Checks every delivery count against the deliveries that the beans recorded. */

@@ -50,6 +50,16 @@ final class Ledger {
         checkForwarded(publisher, countRowsByNumber(publisher, Work.STEP).keySet(), Relayed.STEP);
     }
 
+    /** Asserts that a publisher's transactions have left no row and no message. */
+    void checkRolledBack(String publisher) throws SQLException {
+        assertThat(countRowsByNumber(publisher, EffectTable.SENT))
+                .as("rows that %s inserted", publisher)
+                .isEmpty();
+        assertThat(countRowsByNumber(publisher, Work.STEP))
+                .as("messages of %s that arrived", publisher)
+                .isEmpty();
+    }
+
     private boolean mayRepeat(int number) {
         return usesLastResources && number % LoadMessage.LAST_RESOURCE_EVERY == 0;
     }

@@ -25,7 +25,7 @@ final class LoadArchive {
                 .addClasses(AckRecord.class, AckRecord.SendOutcomes.class)
                 .addClass(CrashPoint.class)
                 .addClasses(CrashPoint.class.getDeclaredClasses())
-                .addClass(CrashPointRecovery.class)
+                .addClasses(CrashPointRecovery.class, SenderPosition.class)
                 .addClasses(CrashPointRecovery.class.getDeclaredClasses())
                 .addClasses(LoadFolder.class, LoadMessage.class, LoadPublisher.class, LoadServlet.class)
                 .addClasses(Presentation.class, Presentation.ThreadLines.class)

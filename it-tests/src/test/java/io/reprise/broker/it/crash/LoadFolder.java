@@ -27,9 +27,9 @@ final class LoadFolder {
         return path().resolve("stall-" + phase);
     }
 
-    /** Exists once a transaction of the process has stalled in the given phase. */
-    static Path stalled(long pid, CrashPoint.CommitPhase phase) {
-        return path().resolve("stalled-" + pid + "-" + phase);
+    /** Exists once a transaction of the process has stalled at the named crash point. */
+    static Path stalled(long pid, String name) {
+        return path().resolve("stalled-" + pid + "-" + name);
     }
 
     /** Asks a node to suspend one transaction in the given phase. */

@@ -13,6 +13,7 @@ import jakarta.transaction.NotSupportedException;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
+import jakarta.transaction.TransactionManager;
 import jakarta.transaction.UserTransaction;
 import java.io.IOException;
 import java.util.Random;
@@ -37,6 +38,9 @@ public class LoadPublisher {
 
     @Resource
     private UserTransaction transaction;
+
+    @Resource(lookup = "java:/TransactionManager")
+    private TransactionManager transactions;
 
     @Inject
     private LoadSwitch loadSwitch;
@@ -89,6 +93,34 @@ public class LoadPublisher {
             throw new IllegalStateException("Cannot fill " + topic, failure);
         } finally {
             rollBackIfActive();
+        }
+    }
+
+    /** Inserts a row and sends a message in a transaction that blocks until the server is killed. */
+    void stall(String publisher, SenderPosition position) {
+        try {
+            transaction.begin();
+            insertOrSend(publisher, position.insertsFirst);
+            if (position.isBetween) {
+                CrashPoint.stallingInPrepare(publisher).enlistNow(transactions);
+            }
+            insertOrSend(publisher, !position.insertsFirst);
+            if (!position.isBetween) {
+                CrashPoint.stallingInPrepare(publisher).enlistNow(transactions);
+            }
+            transaction.commit();
+        } catch (Exception failure) {
+            throw new IllegalStateException("Cannot stall " + publisher, failure);
+        } finally {
+            rollBackIfActive();
+        }
+    }
+
+    private void insertOrSend(String publisher, boolean insert) throws JMSException {
+        if (insert) {
+            effects.addSent(publisher, 1);
+        } else {
+            send(publisher, 1, 1, new Random(1), false);
         }
     }
 

@@ -10,9 +10,10 @@ import java.util.Random;
 
 /**
  * Controls the load through POST requests. {@code /on} and {@code /off} set the {@link LoadSwitch}. {@code /publish}
- * publishes until the switch is off or the server dies. {@code /fill} publishes a given number of messages.
+ * publishes until the switch is off or the server dies. {@code /fill} publishes a given number of messages. {@code /stall}
+ * blocks one transaction in a {@link SenderPosition}.
  */
-@WebServlet({"/on", "/off", "/publish", "/fill"})
+@WebServlet({"/on", "/off", "/publish", "/fill", "/stall"})
 public class LoadServlet extends HttpServlet {
 
     private static final long serialVersionUID = 1L;
@@ -34,6 +35,9 @@ public class LoadServlet extends HttpServlet {
                         Integer.parseInt(request.getParameter("batch")),
                         new Random(Long.parseLong(request.getParameter("seed"))),
                         Boolean.parseBoolean(request.getParameter("lastResources")));
+            case "/stall" ->
+                publisher.stall(
+                        request.getParameter("publisher"), SenderPosition.valueOf(request.getParameter("position")));
             default ->
                 publisher.fill(
                         request.getParameter("topic"),

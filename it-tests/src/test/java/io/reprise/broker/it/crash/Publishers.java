@@ -68,6 +68,11 @@ final class Publishers {
                 .join());
     }
 
+    /** Starts one transaction that blocks in its first phase. The request ends with the server. */
+    static void stall(URI server, String name, SenderPosition position) {
+        var unused = new Publishers(server, name, true).call("stall?publisher=" + name + "&position=" + position);
+    }
+
     List<String> names() {
         List<String> names = new ArrayList<>();
         for (int i = 0; i < COUNT; i++) {
