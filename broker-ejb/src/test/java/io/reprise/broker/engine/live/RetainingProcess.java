@@ -3,6 +3,7 @@ package io.reprise.broker.engine.live;
 import io.reprise.broker.engine.fixture.ChildJvm;
 import io.reprise.broker.engine.fixture.TestBroker;
 import io.reprise.broker.engine.fixture.TestSettings;
+import io.reprise.broker.it.process.InteractiveProcess;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
@@ -10,7 +11,6 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.testing.Seeds;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.MessageVpn;
-import java.io.BufferedReader;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,8 +31,7 @@ final class RetainingProcess implements AutoCloseable {
     static final int SUBJECTS_PER_PUBLISHER = 5;
     private static final int MESSAGES_PER_PROGRESS_LINE = 20;
 
-    private final Process process;
-    private final BufferedReader output;
+    private final InteractiveProcess process;
 
     /** The delivery mode of a publisher thread. */
     enum Publisher {
@@ -50,9 +49,8 @@ final class RetainingProcess implements AutoCloseable {
         }
     }
 
-    private RetainingProcess(Process process) {
+    private RetainingProcess(InteractiveProcess process) {
         this.process = process;
-        this.output = process.inputReader(StandardCharsets.UTF_8);
     }
 
     /** Starts the process. Its message numbers begin above {@code from}. */
@@ -64,16 +62,14 @@ final class RetainingProcess implements AutoCloseable {
     /** Waits until the process has printed the given number of progress lines. */
     void await(int times) throws IOException {
         for (int i = 0; i < times; i++) {
-            if (output.readLine() == null) {
-                throw new IOException("The process ended by itself");
-            }
+            process.nextLine();
         }
     }
 
     /** Kills the process. */
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
+        process.close();
     }
 
     // ---- child process ----

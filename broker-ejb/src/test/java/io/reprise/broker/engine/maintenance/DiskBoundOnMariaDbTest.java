@@ -10,6 +10,7 @@ import io.reprise.broker.engine.fixture.TestBroker;
 import io.reprise.broker.engine.store.DiskBound;
 import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.it.process.InteractiveProcess;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -92,15 +93,13 @@ class DiskBoundOnMariaDbTest {
                 Statement gate = connection.createStatement()) {
             gate.execute("DO GET_LOCK('" + database + "', 0)");
             gate.execute("CREATE TRIGGER gate BEFORE " + step + " FOR EACH ROW DO GET_LOCK('" + database + "', 600)");
-            Process owner = ChildJvm.start(getClass(), server.url(database), server.user(), server.password());
-            try {
-                assertThat(owner.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("ready");
+            try (InteractiveProcess owner =
+                    ChildJvm.start(getClass(), server.url(database), server.user(), server.password())) {
+                assertThat(owner.nextLine()).isEqualTo("ready");
                 await().atMost(Duration.ofMinutes(1))
                         .until(() -> number("SELECT COUNT(*) FROM information_schema.processlist"
                                         + " WHERE state = 'User lock' AND db = DATABASE()")
                                 > 0);
-            } finally {
-                owner.destroyForcibly().onExit().join();
             }
             gate.execute("DO RELEASE_LOCK('" + database + "')");
             gate.execute("DROP TRIGGER gate");

@@ -4,27 +4,27 @@ import static io.reprise.broker.model.testing.Waits.SOON;
 
 import io.reprise.broker.engine.fixture.ChildJvm;
 import io.reprise.broker.engine.fixture.TestBroker;
+import io.reprise.broker.it.process.InteractiveProcess;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 
 /** A broker in a separate process, which a test kills while it moves a message to the dead message queue. */
 final class DeadLetteringProcess implements AutoCloseable {
     private static final String PRESENTED = "presented";
 
-    private final Process process;
+    private final InteractiveProcess process;
 
-    private DeadLetteringProcess(Process process) {
+    private DeadLetteringProcess(InteractiveProcess process) {
         this.process = process;
     }
 
     /** Starts the process, and returns when its consumer has received the queue's first message. */
     static DeadLetteringProcess start(String url, String user, String password, String queue) throws IOException {
-        Process process = ChildJvm.start(DeadLetteringProcess.class, url, user, password, queue);
-        String line = process.inputReader(StandardCharsets.UTF_8).readLine();
+        InteractiveProcess process = ChildJvm.start(DeadLetteringProcess.class, url, user, password, queue);
+        String line = process.nextLine();
         if (!PRESENTED.equals(line)) {
-            process.destroyForcibly();
+            process.close();
             throw new IOException("The process said " + line);
         }
         return new DeadLetteringProcess(process);
@@ -34,13 +34,13 @@ final class DeadLetteringProcess implements AutoCloseable {
      * Makes the consumer fail its delivery. If that was the last attempt, the move to the dead message queue starts.
      */
     void fail() throws IOException {
-        process.outputWriter(StandardCharsets.UTF_8).append('\n').flush();
+        process.writeLine("");
     }
 
     /** Kills the process. */
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
+        process.close();
     }
 
     /** The arguments are the database's URL, user and password, and the queue name. */

@@ -12,6 +12,7 @@ import io.reprise.broker.engine.maintenance.Checkpointer;
 import io.reprise.broker.engine.store.AckTable;
 import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.it.process.InteractiveProcess;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -24,7 +25,6 @@ import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -43,11 +43,9 @@ class ConsumedReplayCrashTest {
     void theRecordSurvivesAKill() throws IOException {
         MariaDbServer server = MariaDbServer.shared();
         String url = server.url(server.newDatabase());
-        Process owner = ChildJvm.start(ConsumedReplayCrashTest.class, url, server.user(), server.password());
-        try {
-            assertThat(owner.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("ready");
-        } finally {
-            owner.destroyForcibly().onExit().join();
+        try (InteractiveProcess owner =
+                ChildJvm.start(ConsumedReplayCrashTest.class, url, server.user(), server.password())) {
+            assertThat(owner.nextLine()).isEqualTo("ready");
         }
 
         try (TestBroker successor = TestBroker.onDatabase(url, server.user(), server.password())) {

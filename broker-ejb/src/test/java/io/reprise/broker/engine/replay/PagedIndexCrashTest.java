@@ -9,6 +9,7 @@ import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.state.SyntheticLog;
 import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.it.process.InteractiveProcess;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -17,7 +18,6 @@ import io.reprise.broker.model.replay.LoggedMessage;
 import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.model.testing.Seeds;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -79,18 +79,14 @@ public class PagedIndexCrashTest {
     }
 
     private void trimAndKill(int throughMsgId, int atEntries) throws IOException {
-        Process child = ChildJvm.start(
+        try (InteractiveProcess child = ChildJvm.start(
                 PagedIndexCrashTest.class,
                 url,
                 server.user(),
                 server.password(),
                 Integer.toString(throughMsgId),
-                Integer.toString(atEntries));
-        try {
-            assertThat(child.inputReader(StandardCharsets.UTF_8).lines().anyMatch("reached"::equals))
-                    .isTrue();
-        } finally {
-            child.destroyForcibly().onExit().join();
+                Integer.toString(atEntries))) {
+            child.awaitLine("reached", line -> {});
         }
     }
 

@@ -7,6 +7,7 @@ import io.reprise.broker.engine.fixture.ChildJvm;
 import io.reprise.broker.engine.fixture.TestBroker;
 import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.it.process.InteractiveProcess;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.TransactionState;
 import io.reprise.broker.model.management.TransactionView;
@@ -14,7 +15,6 @@ import io.reprise.broker.model.management.Transactions;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,11 +28,8 @@ class InDoubtCrashTest {
     void anotherNodeResolvesTheBranchesOfAKilledOwner() throws IOException {
         MariaDbServer server = MariaDbServer.shared();
         String url = server.url(server.newDatabase());
-        Process owner = ChildJvm.start(InDoubtCrashTest.class, url, server.user(), server.password());
-        try {
-            assertThat(owner.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("ready");
-        } finally {
-            owner.destroyForcibly().onExit().join();
+        try (InteractiveProcess owner = ChildJvm.start(InDoubtCrashTest.class, url, server.user(), server.password())) {
+            assertThat(owner.nextLine()).isEqualTo("ready");
         }
 
         try (TestBroker successor = TestBroker.onDatabase(url, server.user(), server.password())) {

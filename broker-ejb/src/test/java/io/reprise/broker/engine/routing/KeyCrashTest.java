@@ -11,6 +11,7 @@ import io.reprise.broker.engine.log.CommitBlock;
 import io.reprise.broker.engine.maintenance.Checkpointer;
 import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.it.process.InteractiveProcess;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
@@ -19,7 +20,6 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicName;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -36,11 +36,8 @@ class KeyCrashTest {
     void allKeysSurviveAKill() throws IOException {
         MariaDbServer server = MariaDbServer.shared();
         String url = server.url(server.newDatabase());
-        Process owner = ChildJvm.start(KeyCrashTest.class, url, server.user(), server.password());
-        try {
-            assertThat(owner.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("ready");
-        } finally {
-            owner.destroyForcibly().onExit().join();
+        try (InteractiveProcess owner = ChildJvm.start(KeyCrashTest.class, url, server.user(), server.password())) {
+            assertThat(owner.nextLine()).isEqualTo("ready");
         }
 
         try (TestBroker successor = TestBroker.onDatabase(url, server.user(), server.password())) {

@@ -6,9 +6,8 @@ import io.reprise.broker.engine.fixture.ChildJvm;
 import io.reprise.broker.engine.store.AppendResult.Kind;
 import io.reprise.broker.it.process.FaultyProxy;
 import io.reprise.broker.it.process.FaultyProxy.Fault;
-import java.io.BufferedReader;
+import io.reprise.broker.it.process.InteractiveProcess;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,8 +29,7 @@ class L7TwoProcessesTest {
 
     private static FaultyProxy proxy;
     private static Database database;
-    private static Process owner;
-    private static BufferedReader ownerOutput;
+    private static InteractiveProcess owner;
 
     private final String vpn = TestDatabase.newVpn();
 
@@ -46,12 +44,11 @@ class L7TwoProcessesTest {
                 server.url(TestDatabase.schema(), proxy.port()),
                 server.user(),
                 server.password());
-        ownerOutput = owner.inputReader(StandardCharsets.UTF_8);
     }
 
     @AfterAll
     static void killTheOwner() throws IOException {
-        owner.destroyForcibly().onExit().join();
+        owner.close();
         database.close();
         proxy.close();
     }
@@ -62,18 +59,18 @@ class L7TwoProcessesTest {
             names = {"NONE", "HOLD_REQUEST", "HOLD_ANSWER"})
     void fencesAnOwnerStoppedInTheMiddleOfACommit(Fault fault) throws IOException, InterruptedException {
         List<long[]> acknowledged = new ArrayList<>();
-        owner.outputWriter(StandardCharsets.UTF_8).append(vpn).append('\n').flush();
-        assertThat(ownerOutput.readLine()).startsWith("OPEN 1 1");
+        owner.writeLine(vpn);
+        assertThat(owner.nextLine()).startsWith("OPEN 1 1");
         readAcknowledged(acknowledged, ENTRIES_BEFORE_PAUSE);
         if (fault != Fault.NONE) {
             proxy.arm(fault);
             proxy.awaitHeld();
         }
 
-        signal("-STOP");
+        owner.process().pause();
         try (VpnStore next = database.openVpn(vpn, "parent")) {
             long last = TestDatabase.appendEntries(next, next.openingCommitNo() + 1, 5);
-            signal("-CONT");
+            owner.process().resume();
             proxy.resume();
             String end = readAcknowledged(acknowledged, Integer.MAX_VALUE);
 
@@ -93,12 +90,12 @@ class L7TwoProcessesTest {
      * Reads ACK lines until {@code count} entries are acknowledged, or until the owner prints another line. Returns the
      * last line read.
      */
-    private String readAcknowledged(List<long[]> acknowledged, int count) throws IOException {
+    private String readAcknowledged(List<long[]> acknowledged, int count) {
         String line = "";
         while (acknowledged.size() < count) {
-            line = ownerOutput.readLine();
-            if (line == null || !line.startsWith("ACK ")) {
-                return String.valueOf(line);
+            line = owner.nextLine();
+            if (!line.startsWith("ACK ")) {
+                return line;
             }
             String[] words = line.split(" ");
             acknowledged.add(new long[] {Long.parseLong(words[1]), Long.parseLong(words[2])});
@@ -109,12 +106,5 @@ class L7TwoProcessesTest {
     private List<Long> noncesOf(long fromCommitNo, long toCommitNo) {
         return TestDatabase.queryLongs("SELECT nonce FROM log_entry WHERE vpn = '" + vpn
                 + "' AND epoch = 1 AND commit_no BETWEEN " + fromCommitNo + " AND " + toCommitNo);
-    }
-
-    private void signal(String signal) throws IOException, InterruptedException {
-        int status = new ProcessBuilder("kill", signal, String.valueOf(owner.pid()))
-                .start()
-                .waitFor();
-        assertThat(status).isZero();
     }
 }

@@ -119,14 +119,14 @@ class FaultCampaignTest {
                 server.start();
             }
             case FREEZE_BROKER -> {
-                active.signal("STOP");
+                active.pause();
                 letFaultLast();
-                active.signal("CONT");
+                active.resume();
             }
             case FREEZE_UNTIL_TAKEOVER -> {
-                active.signal("STOP");
+                active.pause();
                 awaitTakeover();
-                active.signal("CONT");
+                active.resume();
             }
             case FREEZE_DATABASE -> {
                 server.pause();

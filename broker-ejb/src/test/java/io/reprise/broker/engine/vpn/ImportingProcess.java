@@ -2,11 +2,11 @@ package io.reprise.broker.engine.vpn;
 
 import io.reprise.broker.engine.fixture.ChildJvm;
 import io.reprise.broker.engine.fixture.TestBroker;
+import io.reprise.broker.it.process.InteractiveProcess;
 import io.reprise.broker.model.definition.DefinitionsReader;
 import io.reprise.broker.model.definition.ImportOptions;
 import io.reprise.broker.model.definition.OnConflict;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
@@ -22,19 +22,20 @@ import org.jspecify.annotations.Nullable;
 final class ImportingProcess implements AutoCloseable {
     private static final String PAUSED_MARKER = "between";
 
-    private final Process process;
+    private final InteractiveProcess process;
 
-    private ImportingProcess(Process process) {
+    private ImportingProcess(InteractiveProcess process) {
         this.process = process;
     }
 
     /** Starts the process, and returns when it has created the given VPN and paused. */
     static ImportingProcess start(String url, String user, String password, Path document, String vpnName)
             throws IOException {
-        Process process = ChildJvm.start(ImportingProcess.class, url, user, password, document.toString(), vpnName);
-        String line = process.inputReader(StandardCharsets.UTF_8).readLine();
+        InteractiveProcess process =
+                ChildJvm.start(ImportingProcess.class, url, user, password, document.toString(), vpnName);
+        String line = process.nextLine();
         if (!PAUSED_MARKER.equals(line)) {
-            process.destroyForcibly();
+            process.close();
             throw new IOException("The process said " + line);
         }
         return new ImportingProcess(process);
@@ -43,7 +44,7 @@ final class ImportingProcess implements AutoCloseable {
     /** Kills the process. */
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
+        process.close();
     }
 
     /** The arguments are the database's URL, user and password, the document's path, and the VPN to pause at. */

@@ -14,6 +14,7 @@ import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.store.VpnStore;
+import io.reprise.broker.it.process.InteractiveProcess;
 import io.reprise.broker.model.compat.AdministrationAdapter;
 import io.reprise.broker.model.compat.RoutingAdapter;
 import io.reprise.broker.model.delivery.BindRequest;
@@ -32,7 +33,6 @@ import io.reprise.broker.model.spi.management.Events;
 import io.reprise.broker.model.store.LogEntry;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.MessageVpn;
-import java.io.BufferedReader;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -62,8 +62,7 @@ public final class ReplayingProcess implements AutoCloseable {
     private static final String ACKNOWLEDGED = "acknowledged";
     private static final int ACKS_PER_PUBLISH = 5;
 
-    private final Process process;
-    private final BufferedReader output;
+    private final InteractiveProcess process;
 
     /** The commit at which the process stops, identified by the replay step that it records. */
     public enum Step {
@@ -94,9 +93,8 @@ public final class ReplayingProcess implements AutoCloseable {
         }
     }
 
-    private ReplayingProcess(Process process) {
+    private ReplayingProcess(InteractiveProcess process) {
         this.process = process;
-        this.output = process.inputReader(StandardCharsets.UTF_8);
     }
 
     /**
@@ -125,7 +123,7 @@ public final class ReplayingProcess implements AutoCloseable {
      */
     public boolean await(int acknowledged) throws IOException {
         for (int i = 0; i < acknowledged; i++) {
-            String line = output.readLine();
+            String line = process.nextLine();
             if (STOPPED.equals(line)) {
                 return true;
             }
@@ -139,7 +137,7 @@ public final class ReplayingProcess implements AutoCloseable {
     /** Kills the process. */
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
+        process.close();
     }
 
     // ---- child process ----

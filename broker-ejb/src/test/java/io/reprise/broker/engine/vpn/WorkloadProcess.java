@@ -1,12 +1,10 @@
 package io.reprise.broker.engine.vpn;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.reprise.broker.engine.fixture.ChildJvm;
 import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.it.process.FaultyProxy;
+import io.reprise.broker.it.process.InteractiveProcess;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;
@@ -20,7 +18,7 @@ final class WorkloadProcess {
     /** Faults armed here hit statements that carry this process's messages. */
     final FaultyProxy proxy;
 
-    private final Process process;
+    private final InteractiveProcess process;
     private final FutureTask<Boolean> reading;
     private final AtomicInteger stored = new AtomicInteger();
 
@@ -29,7 +27,7 @@ final class WorkloadProcess {
         proxy = new FaultyProxy(server.port(), name + "-");
         process = ChildJvm.start(FaultWorkload.class, server.url(schema, proxy.port()), name, log.toString());
         reading = new FutureTask<>(
-                () -> process.inputReader(StandardCharsets.UTF_8).lines().forEach(line -> {
+                () -> process.readToExit(line -> {
                     if (ledger.add(line) == FaultLedger.Event.STORED) {
                         stored.incrementAndGet();
                     }
@@ -43,16 +41,17 @@ final class WorkloadProcess {
         return stored.get();
     }
 
-    void signal(String name) throws IOException, InterruptedException {
-        assertThat(new ProcessBuilder("/bin/sh", "-c", "kill -" + name + " " + process.pid())
-                        .start()
-                        .waitFor())
-                .isZero();
+    void pause() {
+        process.process().pause();
     }
 
-    /** Kills the process and reads the rest of its ledger lines, which {@link Process#destroyForcibly} would discard. */
+    void resume() {
+        process.process().resume();
+    }
+
+    /** Kills the process and reads the rest of its ledger lines. */
     void kill() throws IOException, InterruptedException, ExecutionException {
-        process.toHandle().destroyForcibly();
+        process.close();
         reading.get();
         proxy.close();
     }

@@ -15,8 +15,6 @@ import net.jqwik.api.lifecycle.PropertyLifecycleContext;
  * a service, so it applies in every module that depends on this test jar.
  */
 public final class PropertyDefaults implements AroundPropertyHook {
-    private static final String TIMEOUT_PROPERTY = "junit.jupiter.execution.timeout.default";
-
     @Override
     public PropagationMode propagateTo() {
         return PropagationMode.ALL_DESCENDANTS;
@@ -29,7 +27,7 @@ public final class PropertyDefaults implements AroundPropertyHook {
         }
         // This mode ignores the failures that jqwik recorded in earlier runs; the seed set above still applies.
         context.attributes().setAfterFailure(AfterFailureMode.RANDOM_SEED);
-        return executeWithin(Duration.parse("PT" + System.getProperty(TIMEOUT_PROPERTY, "5m")), property);
+        return executeWithin(Waits.testTimeout(), property);
     }
 
     /** Interrupts the test thread at the time-out, as Jupiter does. jqwik's state is bound to that thread. */

@@ -14,4 +14,9 @@ public final class Waits {
     public static final Duration TOO_LATE = SOON.multipliedBy(10);
 
     private Waits() {}
+
+    /** Returns the time-out of a whole test, which is also the limit of a wait for work that grows with the profile. */
+    public static Duration testTimeout() {
+        return Duration.parse("PT" + System.getProperty("junit.jupiter.execution.timeout.default", "5m"));
+    }
 }

@@ -1,7 +1,6 @@
 package io.reprise.broker.it.console;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.reprise.broker.it.process.InteractiveProcess;
 import io.reprise.broker.it.server.ApplicationUser;
 import io.reprise.broker.model.json.StrictJson;
 import jakarta.json.JsonString;
@@ -9,11 +8,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /** A price board in Chromium. */
 public final class BoardPage implements AutoCloseable {
-    private final Process browser;
+    private final InteractiveProcess browser;
 
     public BoardPage(URI address, ApplicationUser user) throws IOException {
         browser = Playwright.start(
@@ -41,13 +39,12 @@ public final class BoardPage implements AutoCloseable {
     }
 
     private String ask(String command) throws IOException {
-        browser.outputWriter(UTF_8).append(command).append('\n').flush();
-        return Objects.requireNonNull(browser.inputReader(UTF_8).readLine(), "The browser has ended");
+        browser.writeLine(command);
+        return browser.nextLine();
     }
 
     @Override
     public void close() {
-        browser.descendants().forEach(ProcessHandle::destroyForcibly);
-        browser.destroyForcibly();
+        browser.close();
     }
 }

@@ -2,12 +2,18 @@ package io.reprise.broker.it.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.it.process.ChildProcess;
+import io.reprise.broker.it.process.InteractiveProcess;
+import io.reprise.broker.it.process.ProcessSpec;
+import io.reprise.broker.model.testing.Waits;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 
 /** Runs the browser tests of {@code broker-web}. Needs Node.js and Chromium. */
 public final class Playwright {
@@ -24,13 +30,9 @@ public final class Playwright {
     }
 
     /** Starts a script that drives the browser. The caller must end it. */
-    static Process start(String script, Map<String, String> variables) throws IOException {
+    static InteractiveProcess start(String script, Map<String, String> variables) throws IOException {
         install();
-        ProcessBuilder builder = new ProcessBuilder("node", script)
-                .directory(WEB.toFile())
-                .redirectError(ProcessBuilder.Redirect.INHERIT);
-        builder.environment().putAll(variables);
-        return builder.start();
+        return launch(InteractiveProcess.Errors.LOGGED, variables, "node", script);
     }
 
     private static void install() throws IOException {
@@ -45,23 +47,20 @@ public final class Playwright {
     }
 
     private static String run(Map<String, String> variables, String... command) throws IOException {
-        Path log = Path.of("target", "console-tests-" + ProcessHandle.current().pid() + ".log");
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(WEB.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile());
-        builder.environment().putAll(variables);
-        Process process = builder.start();
-        try {
-            int status = process.waitFor();
-            String output = Files.readString(log);
+        try (InteractiveProcess process = launch(InteractiveProcess.Errors.READ, variables, command)) {
+            StringJoiner output = new StringJoiner("\n");
+            int status = process.readToExit(output::add);
             assertThat(status).as("%s", output).isZero();
-            return output;
-        } catch (InterruptedException timedOut) {
-            throw new AssertionError("The command did not end. Its output:\n" + Files.readString(log), timedOut);
-        } finally {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly();
+            return output.toString();
         }
+    }
+
+    private static InteractiveProcess launch(
+            InteractiveProcess.Errors errors, Map<String, String> variables, String... command) throws IOException {
+        Path log = Files.createTempFile(Path.of("target"), "console-tests-", ".log");
+        return ChildProcess.startInteractive(
+                new ProcessSpec(command[0], List.of(command), WEB, variables, log, line -> false),
+                errors,
+                Waits.testTimeout());
     }
 }

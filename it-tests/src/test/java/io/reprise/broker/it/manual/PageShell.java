@@ -3,6 +3,7 @@ package io.reprise.broker.it.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.it.process.ChildProcess;
 import io.reprise.broker.it.process.FileTree;
 import io.reprise.broker.it.server.WildFlyHome;
 import java.io.IOException;
@@ -135,10 +136,7 @@ public final class PageShell {
 
         @Override
         public void close() {
-            if (process.isAlive()) {
-                process.descendants().forEach(ProcessHandle::destroyForcibly);
-                process.destroyForcibly().onExit().join();
-            }
+            ChildProcess.killTree(process.toHandle());
         }
     }
 }

@@ -1,18 +1,25 @@
 package io.reprise.broker.it.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
+import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.it.process.ChildProcess.Readiness;
+import io.reprise.broker.it.process.InteractiveProcess.Errors;
 import io.reprise.broker.model.testing.NeedsPosix;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 @NeedsPosix
@@ -83,6 +90,71 @@ class ChildProcessTest {
 
         assertThat(child.isAlive()).isFalse();
         assertThat(ProcessHandle.of(child.pid())).isEmpty();
+    }
+
+    @Test
+    void killTreeEndsTheDescendants() {
+        InteractiveProcess child = interactive("exec 3<&0; cat <&3 & echo $!; wait", Errors.LOGGED, TIMEOUT);
+        ProcessHandle descendant =
+                ProcessHandle.of(Long.parseLong(child.nextLine())).orElseThrow();
+
+        child.close();
+
+        assertThat(child.process().isAlive()).isFalse();
+        // An orphan that nobody has reaped is still alive, but has no command.
+        await().until(() -> descendant.info().command().isEmpty());
+    }
+
+    @Test
+    void interactiveProcessAnswersAndItsErrorsGoOnlyToTheLog() throws IOException {
+        try (InteractiveProcess child =
+                interactive("yes noise | head -n 20000 >&2; read name; echo hello $name", Errors.LOGGED, TIMEOUT)) {
+            child.writeLine("world");
+
+            assertThat(child.nextLine()).isEqualTo("hello world");
+            assertThat(child.readToExit(line -> fail(line))).isZero();
+            assertThat(Files.readAllLines(child.process().log())).hasSize(20_001);
+        }
+    }
+
+    @Test
+    void errorsCanBeReadAmongTheLines() {
+        try (InteractiveProcess child = interactive("echo first; echo port 7 >&2", Errors.READ, TIMEOUT)) {
+            List<String> lines = new ArrayList<>();
+
+            assertThat(child.awaitLine("port ", lines::add)).isEqualTo("7");
+            assertThat(lines).containsExactly("first", "port 7");
+        }
+    }
+
+    @Test
+    void earlyExitIsReportedWithTheStatusAndTheErrors() {
+        InteractiveProcess child = interactive("echo no luck >&2; exit 3", Errors.LOGGED, TIMEOUT);
+
+        assertThatThrownBy(child::nextLine).hasMessageContainingAll("exited with status 3", "no luck");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"read nothing", "while :; do echo other; done"})
+    void waitForALineEndsAtItsTimeoutAndKillsTheProcess(String script) {
+        InteractiveProcess child = interactive(script, Errors.LOGGED, Duration.ofMillis(20));
+
+        assertThatThrownBy(() -> child.awaitLine("ready", line -> {}))
+                .hasMessageContainingAll("within 20 ms", "is running");
+        assertThat(child.process().isAlive()).isFalse();
+    }
+
+    private InteractiveProcess interactive(String script, Errors errors, Duration timeout) {
+        return ChildProcess.startInteractive(
+                new ProcessSpec(
+                        "script",
+                        List.of("/bin/sh", "-c", script),
+                        folder,
+                        Map.of(),
+                        folder.resolve("log"),
+                        line -> false),
+                errors,
+                timeout);
     }
 
     /** Runs a shell script. Scripts wait by reading a pipe that is never written to, so they need no timer. */

@@ -1,11 +1,12 @@
 package io.reprise.broker.it.process;
 
-import java.io.BufferedReader;
+import io.reprise.broker.model.testing.Waits;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -15,13 +16,11 @@ import java.util.stream.Stream;
  * <p>A main class that should run until it is killed must block on standard input, which ends when this process exits.
  */
 public final class JavaProcess implements AutoCloseable {
-    private final Process process;
-    private final BufferedReader output;
+    private final InteractiveProcess child;
     private final List<String> outputLines = new ArrayList<>();
 
-    private JavaProcess(Process process) {
-        this.process = process;
-        this.output = process.inputReader(StandardCharsets.UTF_8);
+    private JavaProcess(InteractiveProcess child) {
+        this.child = child;
     }
 
     /** The JVM options for a WildFly server that a test starts. */
@@ -47,31 +46,27 @@ public final class JavaProcess implements AutoCloseable {
                 .orElse(System.getProperty("java.class.path")));
         command.add(main.getName());
         command.addAll(arguments);
-        return new JavaProcess(
-                new ProcessBuilder(command).redirectErrorStream(true).start());
+        String name = main.getSimpleName();
+        Path log = Files.createTempFile(Files.createDirectories(Path.of("target", "processes")), name + "-", ".log");
+        return new JavaProcess(ChildProcess.startInteractive(
+                new ProcessSpec(name, command, Path.of("."), Map.of(), log, line -> false),
+                InteractiveProcess.Errors.READ,
+                Waits.testTimeout()));
     }
 
     /**
      * Reads the output up to a line that starts with the prefix.
      *
      * @return the rest of that line
-     * @throws AssertionError with the whole output, if the process exits without such a line
+     * @throws IllegalStateException with the end of the output, if the process exits or the time-out expires first
      */
     public String awaitLine(String prefix) throws IOException {
-        for (String line = output.readLine(); line != null; line = output.readLine()) {
-            outputLines.add(line);
-            if (line.startsWith(prefix)) {
-                return line.substring(prefix.length());
-            }
-        }
-        close();
-        throw new AssertionError("It ended:\n" + String.join("\n", outputLines));
+        return child.awaitLine(prefix, outputLines::add);
     }
 
     /** Reads the remaining output, waits for the process to exit, and returns its status. */
     public int exitStatus() throws IOException, InterruptedException {
-        output.lines().forEach(outputLines::add);
-        return process.waitFor();
+        return child.readToExit(outputLines::add);
     }
 
     /** Returns the lines read so far. */
@@ -80,17 +75,13 @@ public final class JavaProcess implements AutoCloseable {
     }
 
     public ProcessHandle handle() {
-        return process.toHandle();
+        return ProcessHandle.of(child.process().pid())
+                .orElseThrow(() -> new IllegalStateException(child.process().report()));
     }
 
-    /** Kills the process forcibly, and waits until it has exited. */
+    /** Kills the process and its descendants, and waits until it has exited. */
     @Override
     public void close() {
-        process.destroyForcibly();
-        try {
-            process.waitFor();
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        child.close();
     }
 }

@@ -213,12 +213,8 @@ public final class ShippedServer implements AutoCloseable {
                 home.resolve(Path.of(program).getFileName() + ".log"),
                 line -> false));
         if (!process.awaitExit(PROGRAM_TIMEOUT)) {
-            List<ProcessHandle> children = ProcessHandle.of(process.pid()).stream()
-                    .flatMap(ProcessHandle::descendants)
-                    .toList();
-            process.kill();
-            children.forEach(ProcessHandle::destroyForcibly);
-            throw new AssertionError(program + " did not end: " + process.lastLines());
+            process.killTree();
+            throw new AssertionError("The program did not end. " + process.report());
         }
         return new ProgramResult(process.exitStatus(), String.join("\n", process.lastLines()));
     }
@@ -251,7 +247,7 @@ public final class ShippedServer implements AutoCloseable {
 
     /** Kills the JVM that {@link #start} launched, and waits for its script to end. */
     void kill() {
-        ProcessHandle.of(server.pid()).orElseThrow().descendants().forEach(ProcessHandle::destroyForcibly);
+        server.killDescendants();
         assertThat(server.awaitExit(TIMEOUT)).isTrue();
     }
 

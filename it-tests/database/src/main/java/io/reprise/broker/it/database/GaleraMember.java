@@ -52,11 +52,7 @@ public final class GaleraMember {
     /** Sends SIGKILL, also to the programs of a state transfer. */
     public void kill() {
         if (process != null && process.isAlive()) {
-            List<ProcessHandle> children = ProcessHandle.of(process.pid()).stream()
-                    .flatMap(ProcessHandle::descendants)
-                    .toList();
-            process.kill();
-            children.forEach(ProcessHandle::destroyForcibly);
+            process.killTree();
         }
     }
 

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -15,8 +17,8 @@ import java.util.concurrent.TimeoutException;
  * A process started by a test or the launcher. Its output goes to a log file, and is watched for the line that signals
  * readiness.
  *
- * <p>The process ignores the terminal's Ctrl-C, so that the parent controls the shutdown order. Any thread may call the
- * methods, but only one at a time should start or stop it.
+ * <p>Unless it is {@linkplain #startInteractive interactive}, the process ignores the terminal's Ctrl-C, so that the parent
+ * controls the shutdown order. Any thread may call the methods, but only one at a time should start or stop it.
  */
 public final class ChildProcess {
 
@@ -29,6 +31,7 @@ public final class ChildProcess {
 
     private static final boolean HAS_SIGNALS = !System.getProperty("os.name").startsWith("Windows");
     private static final Duration COPY_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(30);
 
     private final String name;
     private final Process process;
@@ -49,17 +52,44 @@ public final class ChildProcess {
         List<String> command = new ArrayList<>(
                 HAS_SIGNALS ? List.of("/bin/sh", "-c", "trap '' INT HUP; exec \"$0\" \"$@\"") : List.of());
         command.addAll(spec.command());
+        ChildProcess child = launch(spec, command, false, line -> {});
+        try {
+            child.process.getOutputStream().close();
+        } catch (IOException failure) {
+            throw cannotStart(spec, failure);
+        }
+        return child;
+    }
+
+    /**
+     * Starts a process that a test exchanges lines with. Its standard input stays open until this JVM exits, and it does not ignore Ctrl-C.
+     *
+     * @param timeout the limit of each wait for a line
+     * @throws UncheckedIOException if the program cannot be executed or the log file cannot be written
+     */
+    public static InteractiveProcess startInteractive(
+            ProcessSpec spec, InteractiveProcess.Errors errors, Duration timeout) {
+        BlockingQueue<Optional<String>> unread = InteractiveProcess.newLineQueue();
+        ChildProcess child = launch(spec, spec.command(), errors == InteractiveProcess.Errors.LOGGED, unread::put);
+        return new InteractiveProcess(child, child.process.getOutputStream(), unread, timeout);
+    }
+
+    private static ChildProcess launch(
+            ProcessSpec spec, List<String> command, boolean separateErrors, OutputWatch.LineSink sink) {
         ProcessBuilder builder =
-                new ProcessBuilder(command).directory(spec.directory().toFile()).redirectErrorStream(true);
+                new ProcessBuilder(command).directory(spec.directory().toFile()).redirectErrorStream(!separateErrors);
         builder.environment().putAll(spec.environment());
         try {
             Files.createDirectories(spec.directory());
             Process process = builder.start();
-            process.getOutputStream().close();
-            return new ChildProcess(spec.name(), process, OutputWatch.of(spec, process.getInputStream()));
+            return new ChildProcess(spec.name(), process, OutputWatch.of(spec, process, separateErrors, sink));
         } catch (IOException failure) {
-            throw new UncheckedIOException(spec.name() + " can't be started: " + failure.getMessage(), failure);
+            throw cannotStart(spec, failure);
         }
+    }
+
+    private static UncheckedIOException cannotStart(ProcessSpec spec, IOException failure) {
+        return new UncheckedIOException(spec.name() + " can't be started: " + failure.getMessage(), failure);
     }
 
     /** Waits until the ready line is printed, the process exits or the timeout expires. */
@@ -79,6 +109,12 @@ public final class ChildProcess {
     /** Returns up to {@value OutputWatch#KEPT_LINES} of the last output lines, oldest first. */
     public List<String> lastLines() {
         return output.lastLines();
+    }
+
+    /** Describes the process for a failure message: whether it runs, its log file and its last lines. */
+    public String report() {
+        return name + " (process " + pid() + ") " + (isAlive() ? "is running" : "exited with status " + exitStatus())
+                + ". The end of " + log() + ":\n" + String.join("\n", lastLines());
     }
 
     public long pid() {
@@ -107,9 +143,29 @@ public final class ChildProcess {
     /** Sends SIGKILL, and waits until the process has exited. */
     public void kill() {
         process.toHandle().destroyForcibly();
-        if (!awaitExit(Duration.ofSeconds(30))) {
+        if (!awaitExit(KILL_TIMEOUT)) {
             throw new IllegalStateException(name + " (process " + pid() + ") is still there 30 s after SIGKILL");
         }
+    }
+
+    /** Sends SIGKILL to the process and its descendants, and waits until the process has exited, even on an interrupted thread. */
+    public void killTree() {
+        killTree(process.toHandle());
+        awaitExit(KILL_TIMEOUT);
+    }
+
+    /** Does the same for a process that was started in another way. */
+    public static void killTree(ProcessHandle root) {
+        // Once their parent is dead, the descendants can no longer be found.
+        List<ProcessHandle> descendants = root.isAlive() ? root.descendants().toList() : List.of();
+        root.destroyForcibly();
+        descendants.forEach(ProcessHandle::destroyForcibly);
+        root.onExit().orTimeout(KILL_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+    }
+
+    /** Sends SIGKILL to the descendants only, such as the JVM that a script waits for. */
+    public void killDescendants() {
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
     }
 
     /** Sends SIGSTOP, which simulates a long pause of the machine. */

@@ -14,9 +14,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
 /** Copies a process's output to its log file, keeps the last lines, and detects the ready line. */
@@ -24,26 +26,35 @@ final class OutputWatch {
 
     static final int KEPT_LINES = 400;
 
+    /** Gets each line of the standard output, and then an empty value. It may block. */
+    interface LineSink {
+        void put(Optional<String> line) throws InterruptedException;
+    }
+
     private final Path log;
+    private final BufferedWriter writer;
     private final Predicate<String> readyLine;
     private final Deque<String> lines = new ArrayDeque<>();
     private final CompletableFuture<Boolean> ready = new CompletableFuture<>();
     private final CountDownLatch copied = new CountDownLatch(1);
+    private final AtomicInteger openStreams = new AtomicInteger();
 
-    private OutputWatch(Path log, Predicate<String> readyLine) {
-        this.log = log;
-        this.readyLine = readyLine;
+    private OutputWatch(ProcessSpec spec) throws IOException {
+        this.log = spec.log();
+        this.readyLine = spec.ready();
+        Files.createDirectories(Objects.requireNonNull(log.toAbsolutePath().getParent()));
+        this.writer = Files.newBufferedWriter(
+                log, StandardCharsets.UTF_8, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
-    static OutputWatch of(ProcessSpec spec, InputStream output) throws IOException {
-        OutputWatch watch = new OutputWatch(spec.log(), spec.ready());
-        Files.createDirectories(
-                Objects.requireNonNull(spec.log().toAbsolutePath().getParent()));
-        BufferedWriter writer = Files.newBufferedWriter(
-                spec.log(), StandardCharsets.UTF_8, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-        Thread copier = new Thread(() -> watch.copy(output, writer), spec.name() + " output");
-        copier.setDaemon(true);
-        copier.start();
+    /** @param separateErrors whether the process has a standard error of its own to drain */
+    static OutputWatch of(ProcessSpec spec, Process process, boolean separateErrors, LineSink sink) throws IOException {
+        OutputWatch watch = new OutputWatch(spec);
+        watch.openStreams.set(separateErrors ? 2 : 1);
+        watch.startCopying(spec.name() + " output", process.getInputStream(), sink);
+        if (separateErrors) {
+            watch.startCopying(spec.name() + " errors", process.getErrorStream(), line -> {});
+        }
         return watch;
     }
 
@@ -67,17 +78,43 @@ final class OutputWatch {
         return log;
     }
 
-    private void copy(InputStream output, BufferedWriter writer) {
-        try (writer;
-                BufferedReader reader = new BufferedReader(new InputStreamReader(output, StandardCharsets.UTF_8))) {
+    private void startCopying(String threadName, InputStream stream, LineSink sink) {
+        Thread copier = new Thread(() -> drain(stream, sink), threadName);
+        copier.setDaemon(true);
+        copier.start();
+    }
+
+    private void drain(InputStream stream, LineSink sink) {
+        try {
+            copy(stream, sink);
+            sink.put(Optional.empty());
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        } finally {
+            if (openStreams.decrementAndGet() == 0) {
+                finish();
+            }
+        }
+    }
+
+    private void copy(InputStream stream, LineSink sink) throws InterruptedException {
+        try (BufferedReader reader = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-                writer.write(line);
-                writer.newLine();
+                writer.write(line + System.lineSeparator());
                 writer.flush();
                 onLine(line);
+                sink.put(Optional.of(line));
             }
         } catch (IOException streamClosed) {
             onLine("output ended: " + streamClosed.getMessage());
+        }
+    }
+
+    private void finish() {
+        try {
+            writer.close();
+        } catch (IOException failure) {
+            onLine("output ended: " + failure.getMessage());
         } finally {
             ready.complete(false);
             copied.countDown();
