@@ -3,6 +3,7 @@ package io.reprise.broker.engine.live;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.engine.fixture.ExpectsBackgroundError;
 import io.reprise.broker.engine.fixture.Faults;
 import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.MessageSlot;
@@ -127,6 +128,7 @@ class DelayedSubjectStorageTest {
     }
 
     @Test
+    @ExpectsBackgroundError("does not match its checksum")
     void damagedMessageDoesNotHoldUpTheNextOne() {
         publishDelayed();
         Faults.damageBody(broker, broker.core().callOnCommitter(VpnState::lastMsgId));

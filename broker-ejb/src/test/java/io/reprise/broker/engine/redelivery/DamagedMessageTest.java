@@ -5,6 +5,7 @@ import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.ExpectsBackgroundError;
 import io.reprise.broker.engine.fixture.Faults;
 import io.reprise.broker.engine.fixture.QueueFixture;
 import io.reprise.broker.model.delivery.Browse;
@@ -31,6 +32,7 @@ class DamagedMessageTest extends QueueFixture {
 
     @ParameterizedTest
     @EnumSource
+    @ExpectsBackgroundError("does not match its checksum")
     void isHeldWhileTheNextMessageIsDelivered(Part part) {
         long damaged = publishDamagedAndIntact(part);
 

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.engine.fixture.ExpectsBackgroundError;
 import io.reprise.broker.engine.fixture.TestBroker;
 import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.engine.vpn.EngineInternals;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A broker on MariaDB with a VPN that it cannot recover. */
 @Tag("system")
+@ExpectsBackgroundError("VPN 'orders' cannot be opened")
 class DamagedVpnTest {
     private static final String VPN = "orders";
     private static final String FLIP = "UPDATE log_entry SET head = CONCAT(CHAR(ASCII(head) ^ 2), SUBSTRING(head, 2))"

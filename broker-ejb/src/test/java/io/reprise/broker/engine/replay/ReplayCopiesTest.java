@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.EncodedMessage;
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.fixture.ExpectsBackgroundError;
 import io.reprise.broker.engine.fixture.Faults;
 import io.reprise.broker.engine.fixture.ReplayLogFixture;
 import io.reprise.broker.engine.log.Lanes;
@@ -55,6 +56,7 @@ class ReplayCopiesTest extends ReplayFixture {
     }
 
     @Test
+    @ExpectsBackgroundError("does not match its checksum")
     void aDamagedMessageIsCopiedWhateverTheSelectorSoThatDeliveryReportsIt() {
         long damaged = broker.publish("t/a", "damaged").orThrow().firstMsgId();
         broker.publish("t/a", "not selected").orThrow();

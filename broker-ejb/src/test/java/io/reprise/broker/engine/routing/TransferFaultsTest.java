@@ -5,6 +5,7 @@ import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.fixture.ExpectsBackgroundError;
 import io.reprise.broker.engine.fixture.Faults;
 import io.reprise.broker.engine.fixture.QueueFixture;
 import io.reprise.broker.engine.vpn.TestVpn;
@@ -141,6 +142,7 @@ class TransferFaultsTest extends QueueFixture {
 
     @ParameterizedTest
     @MethodSource("placementSettings")
+    @ExpectsBackgroundError("does not match its checksum")
     void aDamagedBodyDoesNotStopARelease(Map<String, ?> settings) {
         change("q", settings);
         transfers.hold(TARGET);

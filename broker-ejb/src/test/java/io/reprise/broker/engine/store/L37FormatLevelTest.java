@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.fixture.BrokerNode;
+import io.reprise.broker.engine.fixture.ExpectsBackgroundError;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.engine.vpn.EngineInternals;
 import io.reprise.broker.engine.vpn.EngineThreads;
@@ -107,6 +108,7 @@ class L37FormatLevelTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @NeedsOwnDatabase
+    @ExpectsBackgroundError("The schema migration failed")
     void aStartResumesOnTheSamePoolOnceThePrivilegesAreGranted(boolean globally) throws SQLException {
         createAt(FormatLevel.TWO);
         server.execute(
@@ -170,6 +172,7 @@ class L37FormatLevelTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @ExpectsBackgroundError("This release needs format level")
     void aNodeWaitsAtARetiredLevelUntilTheOwnerFinalizesOrStops(boolean finalizes) throws SQLException {
         createAt(FormatLevel.FOUR);
         addOwner(false);

@@ -4,6 +4,7 @@ import static io.reprise.broker.model.testing.Waits.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.fixture.ExpectsBackgroundError;
 import io.reprise.broker.engine.fixture.TestBroker;
 import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.model.delivery.BindRequest;
@@ -157,6 +158,7 @@ class SeveralVpnsTest {
     }
 
     @Test
+    @ExpectsBackgroundError("checkpoint begins at entry 1000000")
     void vpnThatFailsToOpenDoesNotBlockOtherVpns() throws Exception {
         create(ORDERS, VpnSettings.DEFAULTS.with(VpnAttributes.MAX_SPOOL_USAGE, 7L));
         create("zebra", VpnSettings.DEFAULTS);

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.feature.FeatureHost;
+import io.reprise.broker.engine.fixture.BrokerThreads;
 import io.reprise.broker.engine.fixture.ManualScheduler;
 import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.fixture.SettableClock;
@@ -91,7 +92,8 @@ public final class TestVpn implements AutoCloseable {
     public final SettableClock clock;
     public final ScriptedStore.Script script;
     public final Events events = new Events();
-    public final ManualScheduler backgroundTasks = new ManualScheduler();
+    private final BrokerThreads factory = new BrokerThreads("background");
+    public final ManualScheduler backgroundTasks = new ManualScheduler(factory);
     final VpnSupervisor supervisor;
     public final MessageVpn vpn;
     public final VpnAdministration administration;
@@ -247,18 +249,12 @@ public final class TestVpn implements AutoCloseable {
     }
 
     private Thread committer(Runnable runnable) {
-        committer = daemon(runnable);
+        committer = factory.newThread(runnable);
         return committer;
     }
 
     void interruptCommitter() {
         Objects.requireNonNull(committer).interrupt();
-    }
-
-    private static Thread daemon(Runnable runnable) {
-        Thread thread = new Thread(runnable, "committer");
-        thread.setDaemon(true);
-        return thread;
     }
 
     public static TestVpn start() {
@@ -308,6 +304,7 @@ public final class TestVpn implements AutoCloseable {
 
     @Override
     public void close() {
+        factory.brokerStopping();
         supervisor.stop(Duration.ofSeconds(5));
         backgroundTasks.shutdownNow();
     }
@@ -515,7 +512,7 @@ public final class TestVpn implements AutoCloseable {
     /** Runs a blocking call on a new thread. */
     public <T> Future<T> inBackground(Callable<T> call) {
         FutureTask<T> task = new FutureTask<>(call);
-        daemon(task).start();
+        factory.newThread(task).start();
         return task;
     }
 

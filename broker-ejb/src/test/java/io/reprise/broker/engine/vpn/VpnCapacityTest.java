@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.BrokerNode;
+import io.reprise.broker.engine.fixture.ExpectsBackgroundError;
 import io.reprise.broker.engine.store.InMemoryVpnCatalog;
 import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.engine.store.PoolSize;
@@ -45,6 +46,7 @@ class VpnCapacityTest {
     }
 
     @Test
+    @ExpectsBackgroundError("would exhaust the pool")
     void leavesSurplusVpnsClosedWhenThePoolHasShrunk() {
         try (BrokerNode node = start(6).withQueue()) {
             create(node, "second");

@@ -14,6 +14,7 @@ import io.reprise.broker.engine.cluster.NotExecutedException;
 import io.reprise.broker.engine.cluster.Reply;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.engine.cluster.Transport;
+import io.reprise.broker.engine.fixture.ExpectsBackgroundError;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.format.FormatLevel;
@@ -144,6 +145,7 @@ class LinksTest {
     }
 
     @Test
+    @ExpectsBackgroundError("MalformedWireException")
     void refusesOtherVersionsAndUnknownLinksAndSurvivesMalformedPackets() throws InterruptedException {
         BlockingQueue<byte[]> answers = new LinkedBlockingQueue<>();
         InMemoryNetwork.Port raw = network.port("raw");
