@@ -55,8 +55,10 @@ public final class Synchronizations {
         return Optional.ofNullable(records.value() == null ? null : findIn(records, "_theSynch"));
     }
 
+    /** Runs in each commit of a bean, so it uses no streams. */
     private static @Nullable Class<?> findIn(ServerObject collection, @Nullable String fieldOfElement) {
-        for (ServerObject element : collection.elements()) {
+        for (Object value : collection.values()) {
+            ServerObject element = new ServerObject(value);
             Class<?> found = find(fieldOfElement == null ? element : element.field(fieldOfElement));
             if (found != null) {
                 return found;
@@ -72,8 +74,17 @@ public final class Synchronizations {
             // Its other list has only IronJacamar's own.
             case INTERPOSED -> findIn(candidate.field("preJcaSyncs"), null);
             case SCOPE -> findIn(candidate.field("beans"), "bean");
-            default -> type == OfAdapter.class || OF_SERVER.stream().anyMatch(type.getName()::startsWith) ? null : type;
+            default -> type == OfAdapter.class || isOfServer(type.getName()) ? null : type;
         };
+    }
+
+    private static boolean isOfServer(String className) {
+        for (String prefix : OF_SERVER) {
+            if (className.startsWith(prefix)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Throws unless the server reveals both kinds of synchronization. */
