@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  *       reported its commit.
  *   <li>One commit is submitted at a time, and the acknowledgements behind it form the next. So none is stored unless all before it are, on
  *       whichever node and release owns the VPN.
- *   <li>If a commit fails, its messages and all later ones return uncounted, as suspects. That includes the one that the bean has or gets next.
+ *   <li>If a commit is rejected, its messages and all later ones return uncounted, as suspects. That includes the one that the bean has or gets next.
+ *       If its outcome is unknown, its own messages are failed instead, which has no effect if it was stored.
  *   <li>They come again in order, and each then waits for its own commit.
  * </ol>
  *

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How a bean gets its next message before a session's last one is on disk [ADR 57]. There are four ways of committing, one for each factory
- * method. A way lacks the parts that it does not need. Used by the session's thread.
+ * method, and {@code PresenterFactory} chooses among them. A way lacks the parts that it does not need. A Dups-ok bean uses none, because its
+ * settlement has batches of its own. Used by the session's thread.
  *
  * @param background stores a finished delivery while the session goes on
  * @param order keeps later deliveries behind those that are stored in the background

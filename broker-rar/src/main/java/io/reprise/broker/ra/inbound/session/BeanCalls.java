@@ -48,6 +48,7 @@ public final class BeanCalls {
         running.put(Thread.currentThread(), new Running(delivery, clock.millis()));
     }
 
+    /** Called before a batch's next message, or after the transaction's commit. So the last message's time includes that commit. */
     void end() {
         resources.leave();
         Running call = running.remove(Thread.currentThread());

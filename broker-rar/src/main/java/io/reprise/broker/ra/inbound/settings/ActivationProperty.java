@@ -22,6 +22,9 @@ import java.util.Optional;
 /**
  * Declares each activation property: its name, allowed values, default, aliases and description. {@link ActivationParser} reads the
  * ranges and defaults from here, and {@code docs/reference/activation-properties.md} is generated from this enum.
+ *
+ * <p>A new property also needs a setter in {@code RepriseActivationSpec}, a line in the parser, and its place in {@link ActivationSettings}
+ * and in {@link ActivationSettings#describe}.
  */
 public enum ActivationProperty {
     DESTINATION(
