@@ -18,6 +18,7 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.selector.SelectorParser;
+import io.reprise.broker.model.spi.ReadStart;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Replay;
@@ -196,8 +197,8 @@ record DurableSubscriptions(EndpointAdministration endpoints, CallScope scope) {
     }
 
     private void requireUnused(String endpointName) {
-        int consumers = endpoints
-                .endpointStatistics(EndpointKind.TOPIC_ENDPOINT, endpointName)
+        int consumers = ReadStart.withoutWaiting(
+                        () -> endpoints.endpointStatistics(EndpointKind.TOPIC_ENDPOINT, endpointName))
                 .bindCount();
         if (consumers > 0) {
             throw BrokerException.refused(

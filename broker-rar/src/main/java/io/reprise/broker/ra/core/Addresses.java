@@ -11,6 +11,7 @@ import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.management.VpnEndpoints;
+import io.reprise.broker.model.spi.ReadStart;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.FlowDecorator;
@@ -179,15 +180,16 @@ final class Addresses {
         }
     }
 
+    /** Waits for no send, because a client asks whenever it creates a destination or a consumer. */
     EndpointStatistics statistics(EndpointView subscription) {
-        return endpoints().endpointStatistics(subscription.kind(), subscription.name());
+        return ReadStart.withoutWaiting(() -> endpoints().endpointStatistics(subscription.kind(), subscription.name()));
     }
 
     /** Returns null if the client may not see them. One that may only send to a queue asks about it too. */
     @Nullable
     EndpointStatistics queueStatistics(String name) {
         try {
-            return endpoints().endpointStatistics(EndpointKind.QUEUE, name);
+            return ReadStart.withoutWaiting(() -> endpoints().endpointStatistics(EndpointKind.QUEUE, name));
         } catch (BrokerException e) {
             if (e.code() != ErrorCode.ACCESS_DENIED) {
                 throw e;
