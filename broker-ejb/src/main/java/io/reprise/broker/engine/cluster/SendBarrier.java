@@ -1,8 +1,11 @@
 package io.reprise.broker.engine.cluster;
 
+import io.reprise.broker.model.topic.TopicName;
+import java.util.function.Predicate;
+
 /**
- * Lets a reader on a node that does not own the VPN wait for the non-persistent sends that this node has seen admitted [LOG.md L5]. Both
- * methods return at once if there are none. Thread-safe.
+ * Lets a reader on a node that does not own the VPN wait for the non-persistent sends that this node has seen admitted [LOG.md L5]. The
+ * waits return at once if there are none. Thread-safe.
  */
 public interface SendBarrier {
     static SendBarrier of(Link link) {
@@ -14,6 +17,9 @@ public interface SendBarrier {
      * @return whether the owner may have applied such a send since then, so that an empty read must be repeated
      */
     boolean awaitForRead(long startNanos);
+
+    /** Whether one of this node's latest sends to some topics was admitted after a moment. */
+    boolean hasSendAfter(long startNanos, Predicate<TopicName> topics);
 
     void awaitForStatistics(long startNanos);
 }

@@ -23,6 +23,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.spi.consumer.Receive;
 import io.reprise.broker.model.spi.consumer.RedoBatch;
 import io.reprise.broker.model.work.HandOff;
@@ -69,8 +70,10 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     private volatile long progressMillis;
     private volatile @Nullable EngineConnection connection;
 
-    /** Used only by the receiving thread. */
+    // Used only by the receiving thread.
+    private final PollLoop pollLoop = new PollLoop();
     private boolean hasTaken;
+    private boolean isBusy;
 
     /** Whether its next take prefetches nothing. Guarded by the {@link DispatchMonitor}. */
     boolean takesOnlyOne;
@@ -149,16 +152,17 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
                         && (System.nanoTime() - deadlineNanos >= 0
                                 || Thread.currentThread().isInterrupted());
         // A bean only lingers here, and a poll waits for sends in takeNow.
-        if (timeout.isZero() || beanCommit.isBean() || context().sends().isEmpty()) {
+        if (timeout.isZero() || beanCommit.isBean()) {
             return takeUntil(deadlineNanos, timedOut, () -> takeNow(timedOut));
         }
         TakeAfterSends receive = new TakeAfterSends(this, startNanos, () -> takeApplied(timedOut));
-        Delivery taken = takeUntil(deadlineNanos, timedOut, receive::inOrder);
-        return taken != null || Thread.currentThread().isInterrupted() ? taken : receive.afterWaiting();
+        Delivery taken =
+                takeUntil(deadlineNanos, timedOut, context().sends().isEmpty() ? receive.take() : receive::inOrder);
+        return taken != null || Thread.currentThread().isInterrupted() ? taken : receive.afterWaiting(pollLoop);
     }
 
     private @Nullable Delivery takeUntil(
-            long deadlineNanos, BooleanSupplier timedOut, Supplier<@Nullable Delivery> take) {
+            long deadlineNanos, BooleanSupplier timedOut, Supplier<? extends @Nullable Delivery> take) {
         while (true) {
             Delivery delivery = take.get();
             if (delivery != null || isEnded()) {
@@ -198,7 +202,11 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     @Override
     public @Nullable EngineDelivery takeNow(BooleanSupplier timedOut) {
         if (context().sends().isEmpty()) {
-            return takeApplied(timedOut);
+            EngineDelivery taken = takeApplied(timedOut);
+            if (taken == null) {
+                Receive.startOf(timedOut).ifPresent(pollLoop::foundNothing);
+            }
+            return taken;
         }
         OptionalLong start = Receive.startOf(timedOut);
         // A new consumer also begins after earlier sends.
@@ -208,7 +216,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         TakeAfterSends receive =
                 new TakeAfterSends(this, start.orElseGet(System::nanoTime), () -> takeApplied(timedOut));
         EngineDelivery taken = receive.inOrder();
-        return taken == null && start.isPresent() ? receive.afterWaiting() : taken;
+        return taken == null && start.isPresent() ? receive.afterWaiting(pollLoop) : taken;
     }
 
     private @Nullable EngineDelivery takeApplied(BooleanSupplier timedOut) {
@@ -221,10 +229,16 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         EngineDelivery taken = rule != null && rule.isFailing()
                 ? dispatcher.untriedFirst(rule, this).take(timedOut)
                 : takeNext(timedOut);
+        isBusy = taken != null;
         if (taken == null) {
             dispatch.redo().wakeNext();
         }
         return taken;
+    }
+
+    /** Whether its latest take found a message. */
+    boolean isBusy() {
+        return isBusy;
     }
 
     /** Takes the first of these messages that is still free and matches the selector. None may belong to a group or partition. */

@@ -6,13 +6,15 @@ import io.reprise.broker.engine.log.KeyDigest;
 import io.reprise.broker.engine.log.MessageKeys;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.consumer.PollLoop;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a receive see the {@link UnappliedSends} that began before it. It waits only if it would otherwise get nothing, or a message that
- * such a send overtakes or replaces. Used by the session's receiving thread.
+ * such a send overtakes or replaces. A session that is working off a backlog waits only for its own thread's urgent messages, because a
+ * steady sender of those would otherwise keep it from all others. Used by the session's receiving thread.
  *
  * @param startNanos when the receive began
  * @param take takes from what has been applied
@@ -24,12 +26,14 @@ record TakeAfterSends(EngineSession session, long startNanos, Supplier<@Nullable
         EndpointSettings settings = session.dispatch().config().settings();
         // The sends are listed first, because one may be applied between the take and the comparison.
         List<Send> earlier = mayReorder(settings) ? earlierSends() : List.of();
+        boolean wasBusy = session.isBusy();
         EngineDelivery taken = take.get();
         if (taken == null || earlier.isEmpty()) {
             return taken;
         }
         List<Send> preceding = earlier.stream()
-                .filter(send -> precedes(send.message(), taken.message(), settings))
+                .filter(send -> replaces(send.message(), taken.message(), settings)
+                        || ((!wasBusy || isOwn(send)) && overtakes(send.message(), taken.message(), settings)))
                 .toList();
         if (preceding.isEmpty()) {
             return taken;
@@ -39,20 +43,17 @@ record TakeAfterSends(EngineSession session, long startNanos, Supplier<@Nullable
         return take.get();
     }
 
-    /** Waits for one send after the other, until there is a message. Call it after a take has found none. */
+    /** Call it after a take has found no message. */
     @Nullable
-    EngineDelivery afterWaiting() {
-        for (Send send : earlierSends()) {
-            if (session.isEnded()) {
-                return null;
-            }
-            EngineDelivery taken = isWanted(send.message()) && send.await() ? inOrder() : null;
-            if (taken != null) {
-                return taken;
-            }
-        }
-        // A send that was applied just after the first take is no longer listed.
-        return inOrder();
+    EngineDelivery afterWaiting(PollLoop loop) {
+        long endpointId = session.dispatch().config().id();
+        return loop.takeAfterSends(
+                startNanos,
+                start -> !session.isEnded()
+                        && session.context()
+                                .sends()
+                                .awaitBefore(start, send -> send.goesTo(endpointId) && isWanted(send.message())),
+                this::inOrder);
     }
 
     private List<Send> earlierSends() {
@@ -68,9 +69,19 @@ record TakeAfterSends(EngineSession session, long startNanos, Supplier<@Nullable
                                 || session.dispatch().sessionDispatcher().hasPriorities()));
     }
 
-    private boolean precedes(Message sent, Message taken, EndpointSettings settings) {
-        if (settings.isLastValueQueue()
-                || (settings.respectMsgPriorityEnabled() && sent.priority() > taken.priority() && isWanted(sent))) {
+    /** Other clients' sends and takes run on the broker's pools, where a shared thread means nothing. */
+    private boolean isOwn(Send send) {
+        return send.isOfCallingThread()
+                && !session.isRemote()
+                && !session.beanCommit().isLinkedClient();
+    }
+
+    private boolean overtakes(Message sent, Message taken, EndpointSettings settings) {
+        return settings.respectMsgPriorityEnabled() && sent.priority() > taken.priority() && isWanted(sent);
+    }
+
+    private static boolean replaces(Message sent, Message taken, EndpointSettings settings) {
+        if (settings.isLastValueQueue()) {
             return true;
         }
         KeyDigest key = MessageKeys.lastValue(sent, settings.lastValueKey());

@@ -38,6 +38,7 @@ public final class UnappliedSends {
     public final class Send {
         private final Message message;
         private final long submittedNanos = System.nanoTime();
+        private final long senderThreadId = Thread.currentThread().getId();
         private final CompletableFuture<Boolean> finished = new CompletableFuture<>();
         private volatile long[] endpointIds;
         private volatile long answeredNanos = submittedNanos;
@@ -64,6 +65,10 @@ public final class UnappliedSends {
 
         Message message() {
             return message;
+        }
+
+        boolean isOfCallingThread() {
+            return senderThreadId == Thread.currentThread().getId();
         }
 
         boolean goesTo(long endpointId) {
@@ -125,12 +130,16 @@ public final class UnappliedSends {
         await(ReadStart.nanos(), send -> true, readWaitNanos);
     }
 
-    /** Waits before a read of snapshots or recent messages. */
-    public void awaitTopics(long startNanos, Predicate<TopicName> topics) {
-        await(
-                startNanos,
-                send -> !send.message.topic().isQueueTopic() && topics.test(send.message.topic()),
-                readWaitNanos);
+    /** Waits before a read of snapshots or recent messages. Returns like {@link #awaitBefore}. */
+    public boolean awaitTopics(long startNanos, Predicate<TopicName> topics) {
+        return awaitBefore(
+                startNanos, send -> !send.message.topic().isQueueTopic() && topics.test(send.message.topic()));
+    }
+
+    /** Waits for the matching sends that began before a moment, and returns whether a later one is unapplied now. */
+    boolean awaitBefore(long startNanos, Predicate<Send> filter) {
+        await(startNanos, filter, readWaitNanos);
+        return sends.stream().anyMatch(send -> send.submittedNanos - startNanos > 0 && filter.test(send));
     }
 
     public void awaitForStatistics() {

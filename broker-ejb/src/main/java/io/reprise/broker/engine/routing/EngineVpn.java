@@ -403,12 +403,14 @@ public final class EngineVpn implements VpnSpi {
     }
 
     @Override
-    public void awaitSends(TopicFilter topics, long startNanos) {
+    public boolean awaitSends(TopicFilter topics, long startNanos) {
         VpnEpoch epoch = scope.vpn().epochOrNull();
-        if (epoch != null) {
-            epoch.core().sends().awaitTopics(startNanos, topics::matches);
-            epoch.live().catchUp();
+        if (epoch == null) {
+            return false;
         }
+        boolean goesOn = epoch.core().sends().awaitTopics(startNanos, topics::matches);
+        epoch.live().catchUp();
+        return goesOn;
     }
 
     @Override

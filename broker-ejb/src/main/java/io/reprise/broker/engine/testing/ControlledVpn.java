@@ -205,8 +205,8 @@ record ControlledVpn(VpnSpi vpn, CallScope scope, ControlledClock clock, Faults 
     }
 
     @Override
-    public void awaitSends(TopicFilter topics, long startNanos) {
-        vpn.awaitSends(topics, startNanos);
+    public boolean awaitSends(TopicFilter topics, long startNanos) {
+        return vpn.awaitSends(topics, startNanos);
     }
 
     @Override

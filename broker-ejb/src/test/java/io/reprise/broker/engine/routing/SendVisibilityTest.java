@@ -57,17 +57,22 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever begins after a non-persistent send has returned sees its message [LOG.md L5]. */
 class SendVisibilityTest {
@@ -77,6 +82,7 @@ class SendVisibilityTest {
     private static final ReplayRequest WHOLE_LOG = ReplayRequest.from(new ReplayStart.Beginning());
     private static final List<TopicFilter> TOPIC = TestVpn.filters("t");
     private static final int SENT = 3;
+    private static final int STEADY_SENDS = 2_000;
 
     /** Counts the messages that it sees. */
     private record Reader(String name, ToLongFunction<Broker> count) {
@@ -241,6 +247,101 @@ class SendVisibilityTest {
         };
         onOneServer(test);
         onOtherNode(test);
+    }
+
+    @Test
+    void aBusyConsumerGetsItsOwnUrgentMessageFirst() {
+        onOneServer(api -> {
+            DeliverySession session = consume(api);
+            storeBacklog(api, 2);
+            TestVpn.next(session);
+
+            send(api, 1, message().priority(9).text("urgent"));
+
+            assertThat(TestVpn.text(TestVpn.next(session))).isEqualTo("urgent");
+        });
+    }
+
+    @Test
+    void aSteadySenderOfUrgentMessagesDoesNotHoldUpTheBacklog() {
+        Consumer<Broker> test = api -> {
+            storeBacklog(api, 50);
+            DeliverySession session = consume(api);
+
+            whileSending(api, message().priority(9).text("urgent"), () -> {
+                assertThat(Stream.generate(() -> TestVpn.text(TestVpn.next(session)))
+                                .limit(STEADY_SENDS)
+                                .filter("stored"::equals)
+                                .limit(50))
+                        .hasSize(50);
+            });
+        };
+        onOneServer(test);
+        onOtherNode(test);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLoopOfPollsSeesWhatPrecedesItAndEndsBesideASteadySender(boolean timed) {
+        Consumer<Broker> test = api -> {
+            DeliverySession session = consume(api);
+
+            whileSending(api, message(), () -> {
+                for (int loop = 0; loop < 3; loop++) {
+                    send(api, SENT, message().text("own"));
+                    List<String> received = Stream.generate(
+                                    () -> timed ? session.receive(Duration.ofNanos(1)) : session.receiveNow())
+                            .takeWhile(Objects::nonNull)
+                            .map(TestVpn::text)
+                            .toList();
+                    assertThat(received).filteredOn("own"::equals).hasSize(SENT);
+                }
+            });
+        };
+        onOneServer(test);
+        onOtherNode(test);
+    }
+
+    @Test
+    void eachPollOfALoopSeesAnotherThreadsSendOnceThatHasStopped() {
+        Consumer<Broker> test = api -> {
+            DeliverySession session = consume(api);
+            for (int i = 0; i < SENT; i++) {
+                CompletableFuture.runAsync(() -> send(api, 1, message())).join();
+
+                assertThat(session.receiveNow()).isNotNull();
+            }
+        };
+        onOneServer(test);
+        onOtherNode(test);
+    }
+
+    /** Another thread sends about four messages during each commit. The reader must finish before that thread has. */
+    private static void whileSending(Broker api, MessageBuilder message, Runnable reader) {
+        AtomicBoolean done = new AtomicBoolean();
+        CountDownLatch begun = new CountDownLatch(1);
+        CompletableFuture<Integer> sent = CompletableFuture.supplyAsync(() -> {
+            int count = 0;
+            for (; count < STEADY_SENDS && !done.get(); count++) {
+                send(api, 1, message);
+                begun.countDown();
+                LockSupport.parkNanos(SLOW_DISK.toNanos() / 4);
+            }
+            return count;
+        });
+        Latches.await(begun);
+        try {
+            reader.run();
+        } finally {
+            done.set(true);
+        }
+        assertThat(sent.join()).isLessThan(STEADY_SENDS);
+    }
+
+    private static void storeBacklog(Broker api, int messages) {
+        WorkUnit unit = new WorkUnit();
+        IntStream.range(0, messages).forEach(i -> unit.publish(TestVpn.message("t", "stored")));
+        vpn(api).commit(unit).orThrow();
     }
 
     static Stream<EndpointSettings> lastValueQueues() {

@@ -88,8 +88,9 @@ public interface VpnSpi extends DeliverySettler {
      * Does nothing while the VPN is unavailable.
      *
      * @param startNanos see {@link io.reprise.broker.model.spi.consumer.Receive}
+     * @return whether a later send is on its way; see {@link io.reprise.broker.model.spi.consumer.PollLoop}
      */
-    void awaitSends(TopicFilter topics, long startNanos);
+    boolean awaitSends(TopicFilter topics, long startNanos);
 
     /** Returns the store of large bodies, for a {@link BodyUpload}. May wait for the VPN to have an owner. */
     BodyStoreSpi bodies();

@@ -3,6 +3,7 @@ package io.reprise.broker.ra.live;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.spi.consumer.Receive;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** One session of a live subscriber (a topic subscriber without a queue). Used by one thread at a time, but any thread may release. */
 final class LiveSession implements ConsumerSession {
     private final LiveFlow flow;
+    private final PollLoop pollLoop = new PollLoop();
     /** The flow's signal count before the last take. */
     private long lastSignalCount;
 
@@ -34,8 +36,7 @@ final class LiveSession implements ConsumerSession {
     }
 
     private @Nullable Delivery takeAfterSends(long startNanos) {
-        flow.awaitSends(startNanos);
-        return takeNext();
+        return pollLoop.takeAfterSends(startNanos, flow::awaitSends, this::takeNext);
     }
 
     private @Nullable Delivery takeNext() {

@@ -9,6 +9,9 @@ import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,6 +55,32 @@ class PollAfterSendTest extends AmqpFixture {
         sendThree(context, context.createTopic("news"));
 
         assertThat(poll(consumer::receiveNoWait)).isEqualTo(3);
+    }
+
+    /** The sender sends about four messages during each commit, and gives up after 2,000. */
+    @ParameterizedTest
+    @ValueSource(strings = {"news", "news?topicDelivery=direct"})
+    void aLoopOfPollsEndsBesideASteadySender(String address) {
+        JMSContext context = local().createContext(JMSContext.SESSION_TRANSACTED);
+        JMSConsumer consumer = context.createConsumer(context.createTopic(address));
+        JMSContext sender = local();
+        AtomicBoolean done = new AtomicBoolean();
+        CompletableFuture<Boolean> wasStopped = CompletableFuture.supplyAsync(() -> {
+            for (int i = 0; i < 2_000 && !done.get(); i++) {
+                sender.createProducer()
+                        .setDeliveryMode(DeliveryMode.NON_PERSISTENT)
+                        .send(sender.createTopic("news"), "m");
+                LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
+            }
+            return done.get();
+        });
+        assertThat(consumer.receive()).isNotNull();
+
+        poll(consumer::receiveNoWait);
+
+        done.set(true);
+        context.close();
+        assertThat(wasStopped.join()).isTrue();
     }
 
     private static void sendThree(JMSContext context, Destination destination) {

@@ -8,10 +8,12 @@ import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.spi.consumer.Receive;
 import io.reprise.broker.model.spi.consumer.RemoteSession;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
 import io.reprise.broker.model.spi.memory.MemoryUse;
+import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.work.Uninterruptibly;
 import java.time.Duration;
 import java.util.HashMap;
@@ -19,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +44,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     private final boolean remote;
     private final @Nullable MemoryAccount memory;
     private final SessionInbox inbox;
+    private final PollLoop pollLoop = new PollLoop();
     private final Map<Long, DeliveryCopy> unsettled = new HashMap<>();
     private boolean closed;
 
@@ -54,6 +59,9 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     private Request request = Request.NONE;
     private boolean prefetchOnAck;
     private long latestToken;
+
+    /** This node does not know the endpoint's subscriptions, so the latest message's topic stands for them. */
+    private volatile @Nullable TopicName latestTopic;
 
     /** False if the latest take was a {@link Poll}. */
     private boolean waits;
@@ -134,8 +142,8 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         OptionalLong start = remote ? OptionalLong.empty() : Receive.startOf(timedOut);
         boolean polls = Receive.isPoll(timedOut) && !start.equals(servedReceive);
         Delivery next = takeNow(timedOut, polls);
-        if (next == null && start.isPresent() && !polls && awaitSends(start.getAsLong())) {
-            next = takeNow(timedOut, false);
+        if (next == null && start.isPresent() && !polls) {
+            next = takeAfterSends(start.getAsLong(), () -> takeNow(timedOut, false));
         }
         if (next != null) {
             servedReceive = start;
@@ -143,10 +151,20 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         return next;
     }
 
-    private boolean awaitSends(long startNanos) {
-        return !isEnded()
-                && !Thread.currentThread().isInterrupted()
-                && SendBarrier.of(owner.link()).awaitForRead(startNanos);
+    /** Asks the owner again only after a wait, because that costs a round trip. */
+    private @Nullable Delivery takeAfterSends(long startNanos, Supplier<@Nullable Delivery> take) {
+        if (isEnded() || Thread.currentThread().isInterrupted()) {
+            return null;
+        }
+        SendBarrier barrier = SendBarrier.of(owner.link());
+        AtomicBoolean hasWaited = new AtomicBoolean();
+        return pollLoop.takeAfterSends(
+                startNanos,
+                start -> {
+                    hasWaited.set(barrier.awaitForRead(start));
+                    return barrier.hasSendAfter(start, topic -> topic.equals(latestTopic));
+                },
+                () -> hasWaited.get() ? take.get() : null);
     }
 
     /** After a time-out the poll stays open, and its answer wakes the consumer. */
@@ -188,7 +206,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     public @Nullable Delivery take(Duration timeout) {
         long startNanos = System.nanoTime();
         Delivery next = takeWithin(timeout);
-        return next == null && !readsAhead() && awaitSends(startNanos) ? takeWithin(Duration.ofNanos(1)) : next;
+        return next == null && !readsAhead() ? takeAfterSends(startNanos, () -> takeWithin(Duration.ofNanos(1))) : next;
     }
 
     private synchronized boolean readsAhead() {
@@ -258,6 +276,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         }
         DeliveryCopy delivery = new DeliveryCopy(this, owner.nextToken(), arrival.frame(), arrival.arrivedMillis());
         latestToken = delivery.token();
+        latestTopic = delivery.message().topic();
         unsettled.put(latestToken, delivery.withoutContent());
         // The owner dead-letters a message that has expired in the inbox.
         if (delivery.hasExpired(owner.clock.millis())) {

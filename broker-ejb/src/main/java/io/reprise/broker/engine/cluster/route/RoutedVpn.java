@@ -239,16 +239,19 @@ record RoutedVpn(
 
     /** The owner answers a read of snapshots only after it has signalled the subscribers of earlier messages. */
     @Override
-    public void awaitSends(TopicFilter topics, long startNanos) {
+    public boolean awaitSends(TopicFilter topics, long startNanos) {
         if (!(vpn.route().target() instanceof Target.Remote owner)) {
-            local.awaitSends(topics, startNanos);
-        } else if (SendBarrier.of(owner.link()).awaitForRead(startNanos)) {
+            return local.awaitSends(topics, startNanos);
+        }
+        SendBarrier barrier = SendBarrier.of(owner.link());
+        if (barrier.awaitForRead(startNanos)) {
             try {
                 RoutedManagement.of(routes, name()).administration().snapshot("");
             } catch (BrokerException ownerHasLeft) {
                 // The subscription has ended with the link.
             }
         }
+        return barrier.hasSendAfter(startNanos, topic -> !topic.isQueueTopic() && topics.matches(topic));
     }
 
     @Override

@@ -6,10 +6,14 @@ import io.reprise.broker.engine.cluster.SendBarrier;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.work.Uninterruptibly;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * overtake them and stores nothing. It does so only for a reader, and has one such <em>probe</em> open at a time. Guarded by its monitor.
  */
 final class AdmittedSends implements LinkHandler, SendBarrier {
+    private static final int RECENT_SENDS = 256;
+
     private final Link link;
     private final EngineSettings settings;
 
@@ -26,8 +32,13 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     /** Like {@link #unprobedSinceNanos}, for the sends that the open probe covers; null if none is open. */
     private @Nullable Long probedSinceNanos;
 
+    /** The latest {@link #RECENT_SENDS}, oldest first. */
+    private final Deque<Recent> recent = new ArrayDeque<>();
+
     private long probeStartNanos;
     private @Nullable Long probeEndNanos;
+
+    private record Recent(TopicName topic, long admittedNanos) {}
 
     AdmittedSends(Link link, EngineSettings settings) {
         this.link = link;
@@ -35,10 +46,20 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     }
 
     /** Call it before the sender is answered. */
-    synchronized void admitted() {
-        if (unprobedSinceNanos == null) {
-            unprobedSinceNanos = System.nanoTime();
+    synchronized void admitted(TopicName topic) {
+        long nowNanos = System.nanoTime();
+        if (recent.size() == RECENT_SENDS) {
+            recent.remove();
         }
+        recent.add(new Recent(topic, nowNanos));
+        if (unprobedSinceNanos == null) {
+            unprobedSinceNanos = nowNanos;
+        }
+    }
+
+    @Override
+    public synchronized boolean hasSendAfter(long startNanos, Predicate<TopicName> topics) {
+        return recent.stream().anyMatch(send -> send.admittedNanos() - startNanos > 0 && topics.test(send.topic()));
     }
 
     @Override

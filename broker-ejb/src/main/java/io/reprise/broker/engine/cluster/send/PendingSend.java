@@ -61,9 +61,10 @@ final class PendingSend implements PendingOutcomeSpi {
         }
     }
 
-    private static CommitOutcome noteIfAdmitted(CommitOutcome outcome, Link link) {
+    private CommitOutcome noteIfAdmitted(CommitOutcome outcome, Link link) {
         if (outcome instanceof CommitOutcome.Admitted) {
-            link.handler(AdmittedSends.class).admitted();
+            link.handler(AdmittedSends.class)
+                    .admitted(request.unit().publishes().get(0).topic());
         }
         return outcome;
     }
