@@ -57,7 +57,7 @@ abstract class CoreFixture {
     static final String RECONNECT = "&reconnectAttempts=-1&retryInterval=20";
     static final String DEAD = "#DEAD_MSG_QUEUE";
 
-    final InMemoryBroker broker = InMemoryBroker.start(InstantSource.system(), TestSettings::withFailurePauses);
+    final InMemoryBroker broker = InMemoryBroker.start(InstantSource.system(), this::engineSettings);
     final WireRegistry registry = broker.broker().shared(WireRegistry.class, WireRegistry::new);
     final AtomicBoolean suspended = new AtomicBoolean();
     final Queue orders = createQueue("orders", Map.of());
@@ -80,6 +80,11 @@ abstract class CoreFixture {
             }
             broker.close();
         }
+    }
+
+    /** Runs before the subclass is initialized. */
+    TestSettings engineSettings(TestSettings defaults) {
+        return defaults.withFailurePauses();
     }
 
     /** Sets a listener property; call it before the first connection. */
