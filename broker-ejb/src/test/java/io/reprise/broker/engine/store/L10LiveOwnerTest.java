@@ -47,7 +47,8 @@ class L10LiveOwnerTest {
                     .hasMessageContaining(vpn)
                     .hasMessageContaining("host-a:8080")
                     .extracting(
-                            failure -> Instant.parse(failure.getMessage().replaceAll(".* since (\\S+),.*", "$1")),
+                            failure -> Instant.parse(
+                                    String.valueOf(failure.getMessage()).replaceAll(".* since (\\S+),.*", "$1")),
                             INSTANT)
                     .isCloseTo(Instant.now(), within(1, ChronoUnit.HOURS));
             assertThat(owner.verifyOwnership()).isTrue();
