@@ -10,6 +10,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class BackgroundErrorsRegistrationTest {
+    @SuppressWarnings("NullAway.Init")
     private ExtensionContext context;
 
     @RegisterExtension

@@ -193,6 +193,6 @@ class FailureTextsTest {
             root = root.getCause();
         }
         return new DeliveryFailure(
-                "Failure", root.getMessage(), "com.shop.Orders.book(Orders.java:7)", List.of(), 0, "");
+                "Failure", String.valueOf(root.getMessage()), "com.shop.Orders.book(Orders.java:7)", List.of(), 0, "");
     }
 }

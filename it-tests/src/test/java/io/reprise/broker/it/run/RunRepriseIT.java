@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
@@ -141,8 +142,11 @@ class RunRepriseIT {
         assertThat(queues).isNotEmpty().allSatisfy(queue -> {
             Map<String, ModelNode> statistics =
                     client.statistics(queue.get("queueName").asString());
-            assertThat(statistics.get("totalMsgCount").asLong()).isZero();
-            assertThat(statistics.get("conditionSeverity").asString()).isIn("ok", "info");
+            assertThat(Objects.requireNonNull(statistics.get("totalMsgCount")).asLong())
+                    .isZero();
+            assertThat(Objects.requireNonNull(statistics.get("conditionSeverity"))
+                            .asString())
+                    .isIn("ok", "info");
             assertThat(statistics.getOrDefault("replayState", new ModelNode()).asString())
                     .isNotIn("initializing", "active", "pending-complete");
         });
