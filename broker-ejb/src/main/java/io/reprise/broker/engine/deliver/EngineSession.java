@@ -155,14 +155,20 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         if (timeout.isZero() || beanCommit.isBean()) {
             return takeUntil(deadlineNanos, timedOut, () -> takeNow(timedOut));
         }
+        if (context().sends().isEmpty()) {
+            Delivery applied = takeUntil(deadlineNanos, timedOut, () -> takeApplied(timedOut));
+            if (applied == null) {
+                pollLoop.foundNothing(startNanos);
+            }
+            return applied;
+        }
         TakeAfterSends receive = new TakeAfterSends(this, startNanos, () -> takeApplied(timedOut));
-        Delivery taken =
-                takeUntil(deadlineNanos, timedOut, context().sends().isEmpty() ? receive.take() : receive::inOrder);
+        Delivery taken = takeUntil(deadlineNanos, timedOut, receive::inOrder);
         return taken != null || Thread.currentThread().isInterrupted() ? taken : receive.afterWaiting(pollLoop);
     }
 
     private @Nullable Delivery takeUntil(
-            long deadlineNanos, BooleanSupplier timedOut, Supplier<? extends @Nullable Delivery> take) {
+            long deadlineNanos, BooleanSupplier timedOut, Supplier<@Nullable Delivery> take) {
         while (true) {
             Delivery delivery = take.get();
             if (delivery != null || isEnded()) {
