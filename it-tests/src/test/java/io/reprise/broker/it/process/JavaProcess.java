@@ -17,10 +17,13 @@ import java.util.stream.Stream;
  */
 public final class JavaProcess implements AutoCloseable {
     private final InteractiveProcess child;
+    private final ProcessHandle handle;
     private final List<String> outputLines = new ArrayList<>();
 
     private JavaProcess(InteractiveProcess child) {
         this.child = child;
+        this.handle = ProcessHandle.of(child.process().pid())
+                .orElseThrow(() -> new IllegalStateException(child.process().report()));
     }
 
     /** The JVM options for a WildFly server that a test starts. */
@@ -74,9 +77,9 @@ public final class JavaProcess implements AutoCloseable {
         return outputLines;
     }
 
+    /** Also returns the handle after the process has exited. */
     public ProcessHandle handle() {
-        return ProcessHandle.of(child.process().pid())
-                .orElseThrow(() -> new IllegalStateException(child.process().report()));
+        return handle;
     }
 
     /** Kills the process and its descendants, and waits until it has exited. */
