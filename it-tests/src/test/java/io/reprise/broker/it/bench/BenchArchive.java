@@ -33,6 +33,8 @@ final class BenchArchive {
     private WebArchive create() {
         return ShrinkWrap.create(WebArchive.class, peer.application())
                 .addClasses(
+                        Bodies.class,
+                        Content.class,
                         CountingBean.class,
                         InsertingBean.class,
                         LimitedSender.class,
@@ -48,6 +50,7 @@ final class BenchArchive {
                         SecondStageBean.class,
                         ReplyingBean.class,
                         WebRequests.class,
+                        ReadingBean.class,
                         ReceiveCounter.class,
                         RelayingBean.class,
                         TimingBean.class,

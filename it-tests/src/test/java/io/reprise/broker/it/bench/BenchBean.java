@@ -18,6 +18,7 @@ enum BenchBean {
     XA_BATCH(InsertingBean.class, 15, 100),
     FORWARD(RelayingBean.class, 15, 1),
     LATENCY(TimingBean.class, 15, 1),
+    READING(ReadingBean.class, 15, 1),
     SINGLE_NO_TX(CountingBean.class, 1, 1),
     AHEAD(CountingBean.class, 1, 1),
     AHEAD_NO_TX(CountingBean.class, 1, 1),

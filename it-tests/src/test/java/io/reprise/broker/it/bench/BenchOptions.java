@@ -149,7 +149,7 @@ record BenchOptions(
         return rows.isEmpty() || rows.stream().anyMatch(name -> matches(name, row));
     }
 
-    boolean matches(String nameOrPrefix, String row) {
+    private boolean matches(String nameOrPrefix, String row) {
         return exact ? row.equals(nameOrPrefix) : row.startsWith(nameOrPrefix);
     }
 

@@ -4,9 +4,19 @@ import io.reprise.broker.model.spi.wire.Protocol;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** A row of the results, and how to measure it. */
-record BenchRow(String name, String workload, Kind kind, Measurement measurement) {
+/**
+ * A row of the results, and how to measure it.
+ *
+ * @param bareJdbc the traffic whose bytes are also inserted without a broker, if the row has that column
+ */
+record BenchRow(
+        String name,
+        String workload,
+        Kind kind,
+        Measurement measurement,
+        @Nullable Traffic bareJdbc) {
     /** The only queue that Artemis pages. */
     static final String PUBLISH_QUEUE = "bench-publish";
 
@@ -30,6 +40,14 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
         Sample run(Workloads workloads) throws Exception;
     }
 
+    BenchRow(String name, String workload, Kind kind, Measurement measurement) {
+        this(name, workload, kind, measurement, null);
+    }
+
+    BenchRow besideBareJdbc(Traffic traffic) {
+        return new BenchRow(name, workload, kind, measurement, traffic);
+    }
+
     /** The selected rows. The name {@code compared} selects the main comparison. */
     static List<BenchRow> selected(BenchOptions options) {
         return Stream.concat(
@@ -37,7 +55,7 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
                                 .flatMap(rows -> rows)
                                 .filter(row -> options.selects(row.name)
                                         || options.rows().contains("compared")),
-                        Stream.of(DefaultRows.all(), variants(), upperBounds())
+                        Stream.of(DefaultRows.all(), DocumentRows.all(), variants(), upperBounds())
                                 .flatMap(rows -> rows)
                                 .filter(row -> options.selects(row.name)))
                 .toList();
@@ -126,8 +144,13 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
                 remote("amqp-16", "AMQP, 16 senders", new RemoteLoad(Protocol.AMQP, 16, 1, true)),
                 remote("amqp-batch", "AMQP, 100 sends per transaction", new RemoteLoad(Protocol.AMQP, 1, 100, true)),
                 remote("amqp-async", "AMQP, 1 sender that does not wait", new RemoteLoad(Protocol.AMQP, 1, 1, false)),
-                remote("core-1", "Artemis's client, 1 sender", new RemoteLoad(Protocol.CORE, 1, 1, true)),
-                remote("core-16", "Artemis's client, 16 senders", new RemoteLoad(Protocol.CORE, 16, 1, true)));
+                core("Artemis's client, 1 sender", 1),
+                core("Artemis's client, 16 senders", 16));
+    }
+
+    private static BenchRow core(String workload, int senders) {
+        return remote("core-" + senders, workload, new RemoteLoad(Protocol.CORE, senders, 1, true))
+                .besideBareJdbc(Traffic.to(UNPAGED_QUEUE, senders));
     }
 
     private static BenchRow remote(String name, String workload, RemoteLoad load) {
@@ -136,7 +159,8 @@ record BenchRow(String name, String workload, Kind kind, Measurement measurement
 
     /** Returns this row as it is reported when it is repeated in another environment. */
     BenchRow in(Environment environment) {
-        return new BenchRow(name + environment.rowSuffix(), workload + environment.workloadSuffix(), kind, measurement);
+        return new BenchRow(
+                name + environment.rowSuffix(), workload + environment.workloadSuffix(), kind, measurement, bareJdbc);
     }
 
     /** Ranks the samples of this row. Higher is better. */

@@ -21,6 +21,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -228,8 +229,12 @@ final class BenchServer implements AutoCloseable {
         }
     }
 
-    Load.Step databaseWriter(int messagesPerRow) throws SQLException {
-        return new RawInsertStep(jdbcUrl(database), database.user(), database.password(), messagesPerRow);
+    Load.Step databaseWriter(int messagesPerRow, Content content, int bodyBytes) throws SQLException {
+        return new RawInsertStep(
+                DriverManager.getConnection(jdbcUrl(database), database.user(), database.password()),
+                messagesPerRow,
+                content,
+                bodyBytes);
     }
 
     URI httpUri() {

@@ -82,7 +82,7 @@ public final class BrokerBenchmark {
         return repeat.rows().stream()
                 .flatMap(name -> {
                     List<String> matching = selected.stream()
-                            .filter(row -> options.matches(name, row))
+                            .filter(row -> row.startsWith(name))
                             .toList();
                     return selected.contains(name) || matching.isEmpty() ? Stream.of(name) : matching.stream();
                 })

@@ -14,9 +14,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Measures rows on the brokers in turn, and records the results. Not thread-safe. */
 final class Comparison {
+    private static final String BARE_JDBC = "bare JDBC";
+
+    /** Bare JDBC has little code to compile, so its discarded rounds are shorter. */
+    private static final int BARE_WARM_UP_DIVISOR = 4;
+
     private final Set<String> failedRows = new HashSet<>();
     private final Map<String, JournalTrials> trialsByRow = new HashMap<>();
     private final List<Workloads> brokers = new ArrayList<>();
+    private final Workloads database;
     private final List<Duration> journalTimeouts;
     private final BenchServer server;
     private final Report report;
@@ -31,6 +37,7 @@ final class Comparison {
         this.report = report;
         this.folder = folder;
         journalTimeouts = options.artemisJdbc() ? List.of() : ArtemisSetup.journalTimeouts();
+        database = new Workloads(server, options, Peer.REPRISE);
         options.peers().forEach(peer -> brokers.add(new Workloads(server, options, peer)));
         if (control != null) {
             brokers.add(new Workloads(control, options, Peer.REPRISE));
@@ -41,6 +48,7 @@ final class Comparison {
     void runRound(List<BenchRow> rows, int round) {
         for (BenchRow row : rows) {
             brokers.forEach(broker -> run(row, broker, round));
+            runBareJdbc(row, round);
         }
         Collections.reverse(brokers);
     }
@@ -62,9 +70,31 @@ final class Comparison {
                 runOnJournal(row, broker, round);
             }
         } catch (Exception failure) {
-            failedRows.add(row.name());
-            System.out.printf("%s failed on %s: %s%n", row.name(), label(broker), failure);
+            fail(row, label(broker), failure);
         }
+    }
+
+    private void runBareJdbc(BenchRow row, int round) {
+        Traffic traffic = row.bareJdbc();
+        if (traffic == null || failedRows.contains(row.name())) {
+            return;
+        }
+        try {
+            boolean warmUp = round == Rounds.WARM_UP;
+            Sample sample = (warmUp ? database.withWindowDividedBy(BARE_WARM_UP_DIVISOR) : database).bareJdbc(traffic);
+            sample.print(round, row.name(), BARE_JDBC);
+            if (!warmUp) {
+                report.addBareJdbc(row.name(), sample);
+                report.write(folder, "summary");
+            }
+        } catch (Exception failure) {
+            fail(row, BARE_JDBC, failure);
+        }
+    }
+
+    private void fail(BenchRow row, String label, Exception failure) {
+        failedRows.add(row.name());
+        System.out.printf("%s failed on %s: %s%n", row.name(), label, failure);
     }
 
     private String label(Workloads broker) {

@@ -12,7 +12,10 @@ import jakarta.servlet.http.HttpServletResponse;
 import jakarta.transaction.UserTransaction;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -24,6 +27,8 @@ import javax.sql.DataSource;
 @WebServlet("/measure")
 public class MeasuringServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
+
+    private final transient Map<String, Bodies> bodiesByKind = new HashMap<>();
 
     @Resource(name = "jms/factory")
     private transient ConnectionFactory factory;
@@ -55,11 +60,14 @@ public class MeasuringServlet extends HttpServlet {
         int messages = intParameter(request, "messages");
         int bodyBytes = intParameter(request, "bytes");
         int deliveryMode = intParameter(request, "deliveryMode");
-        Callable<Sender> sender =
-                () -> new Sender(factory, destination, messages, bodyBytes).withDeliveryMode(deliveryMode);
+        Callable<Sender> sender = withContent(
+                Content.valueOf(request.getParameter("content")),
+                bodyBytes,
+                () -> new Sender(factory, destination, messages, bodyBytes).withDeliveryMode(deliveryMode));
         Supplier<WebRequests> requests = () -> new WebRequests(factory, destination, bodyBytes, deliveryMode);
         String action = request.getParameter("action");
         return switch (action) {
+            case "prepare" -> LoadResult.EMPTY;
             case "send" -> load.run(threads, sender::call);
             case "context" -> load.run(threads, () -> requests.get().sending());
             case "insert" -> {
@@ -68,6 +76,11 @@ public class MeasuringServlet extends HttpServlet {
             }
             case "request" -> load.run(threads, () -> requests.get().requesting());
             case "deliver" -> deliver(load, sender::call, intParameter(request, "ahead"));
+            case "neighbour" ->
+                sendBeside(
+                        request.getParameter("neighbour"),
+                        window,
+                        () -> deliver(load, sender::call, intParameter(request, "ahead")));
             case "table" -> {
                 TableQueue table = new TableQueue(dataSource(TableQueue.DATASOURCE), bodyBytes);
                 yield table.withWorkers(
@@ -84,6 +97,25 @@ public class MeasuringServlet extends HttpServlet {
             case "listen" -> listen(window);
             default -> throw new IllegalArgumentException("Unknown action " + action);
         };
+    }
+
+    /** Only the first request for a content and size builds the bodies. The action {@code prepare} does nothing else. */
+    private Callable<Sender> withContent(Content content, int bodyBytes, Callable<Sender> sender) {
+        if (content == Content.ZEROS) {
+            return sender;
+        }
+        Bodies bodies =
+                bodiesByKind.computeIfAbsent(content + "-" + bodyBytes, unused -> new Bodies(content, bodyBytes));
+        return () -> sender.call().withBodies(bodies);
+    }
+
+    /** Returns the durations of one thread's sends to the queue, with the rate of the load. */
+    private LoadResult sendBeside(String queue, Window window, Callable<LoadResult> load) throws Exception {
+        FutureTask<LoadResult> neighbour = new FutureTask<>(() ->
+                new Load(1, window).run(threads, () -> new Sender(factory, queue, 1, Sender.BODY_BYTES)));
+        threads.newThread(neighbour).start();
+        double perSecond = load.call().perSecond();
+        return neighbour.get().withPerSecond(perSecond);
     }
 
     /** A datasource is not injected, because the cluster's nodes have none. */

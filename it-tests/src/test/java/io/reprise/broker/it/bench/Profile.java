@@ -99,12 +99,18 @@ record Profile(BenchServer server, BenchOptions options, Path folder) {
                         entry.getValue().waits() / messages))
                 .collect(Collectors.joining());
         return String.format(
-                Locale.ROOT, """
-                %,.0f messages/s, %.1f per commit. WildFly/MariaDB/client/idle: %s %% of the machine.
+                Locale.ROOT,
+                """
+                %,.0f messages/s, %.1f per commit. WildFly/MariaDB/client/idle: %s %% of the machine. MariaDB uses %,.0f µs per message.
 
                 | WildFly's threads, per message | User µs | Kernel µs | Waits |
                 |---|--:|--:|--:|
-                %s""", sample.perSecond(), messages / activity.commits(), sample.shares(), table);
+                %s""",
+                sample.perSecond(),
+                messages / activity.commits(),
+                sample.shares(),
+                sample.databaseCpuPerMessage(),
+                table);
     }
 
     private static String code(Path recording) throws IOException {

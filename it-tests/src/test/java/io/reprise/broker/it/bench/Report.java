@@ -26,10 +26,15 @@ final class Report {
     }
 
     /** One row of the report. The other broker's series is empty for rows without a comparison, such as plain JDBC inserts. */
-    record Row(String name, String unit, Series reprise, Series other) {
+    record Row(String name, String unit, Series reprise, Series other, Series bareJdbc) {
         /** Returns Reprise's median divided by the other broker's. For a duration, lower is better. */
         double ratio() {
             return reprise.isEmpty() || other.isEmpty() ? Double.NaN : reprise.median() / other.median();
+        }
+
+        /** Returns Reprise's median divided by that of bare JDBC. */
+        double shareOfBareJdbc() {
+            return reprise.isEmpty() || bareJdbc.isEmpty() ? Double.NaN : reprise.median() / bareJdbc.median();
         }
     }
 
@@ -53,13 +58,21 @@ final class Report {
         series(name + "-p99", "µs", isReprise).add(sample.measured().p99Micros(), sample);
     }
 
+    void addBareJdbc(String name, Sample sample) {
+        row(name, RATE).bareJdbc().add(sample.perSecond(), sample);
+    }
+
     void setJournalTimeout(String name, Duration timeout) {
         journalTimeouts.put(name, timeout);
     }
 
     private Series series(String name, String unit, boolean isReprise) {
-        Row row = rows.computeIfAbsent(name, unused -> new Row(name, unit, new Series(), new Series()));
+        Row row = row(name, unit);
         return isReprise ? row.reprise() : row.other();
+    }
+
+    private Row row(String name, String unit) {
+        return rows.computeIfAbsent(name, unused -> new Row(name, unit, new Series(), new Series(), new Series()));
     }
 
     boolean isEmpty() {
@@ -67,11 +80,16 @@ final class Report {
     }
 
     String markdown() {
+        boolean hasBareJdbc =
+                rows.values().stream().anyMatch(row -> !row.bareJdbc().isEmpty());
         StringBuilder table = new StringBuilder(
-                "| Row | Workload | Reprise | %1$s | Ratio | Reprise CPU | %1$s CPU |%n|---|---|--:|--:|--:|--:|--:|%n"
-                        .formatted(otherName));
+                "| Row | Workload | Reprise | %1$s | Ratio | Reprise CPU | %1$s CPU |%2$s%n|---|---|--:|--:|--:|--:|--:|%3$s%n"
+                        .formatted(
+                                otherName,
+                                hasBareJdbc ? " Bare JDBC | Reprise's share | Bare JDBC CPU |" : "",
+                                hasBareJdbc ? "--:|--:|--:|" : ""));
         for (Row row : rows.values()) {
-            table.append("| `%s` | %s | %s | %s | %s | %s | %s |%n"
+            table.append("| `%s` | %s | %s | %s | %s | %s | %s |%s%n"
                     .formatted(
                             row.name(),
                             workload(row),
@@ -79,7 +97,8 @@ final class Report {
                             text(row.other()),
                             Double.isNaN(row.ratio()) ? "" : number(row.ratio()),
                             cpu(row.reprise()),
-                            cpu(row.other())));
+                            cpu(row.other()),
+                            hasBareJdbc ? bareJdbcCells(row) : ""));
         }
         if (!journalTimeouts.isEmpty()) {
             table.append("%n| Row | %s's journal buffer timeout |%n|---|--:|%n".formatted(otherName));
@@ -87,6 +106,15 @@ final class Report {
                     (name, timeout) -> table.append("| `%s` | %s |%n".formatted(name, JournalTrials.text(timeout))));
         }
         return table.toString();
+    }
+
+    private static String bareJdbcCells(Row row) {
+        double share = row.shareOfBareJdbc();
+        return " %s | %s | %s |"
+                .formatted(
+                        text(row.bareJdbc()),
+                        Double.isFinite(share) ? Math.round(100 * share) + " %" : "",
+                        cpu(row.bareJdbc()));
     }
 
     /** Writes the results so far to {@code name.json}, {@code name.md} and {@code name.svg}. */
@@ -107,7 +135,12 @@ final class Report {
     private static String cpu(Series series) {
         return series.medianSample()
                 .map(sample -> String.format(
-                        Locale.ROOT, "%,.0f µs; %s%s", sample.cpuPerMessage(), sample.shares(), sample.delays()))
+                        Locale.ROOT,
+                        "%,.0f µs, MariaDB %,.0f µs; %s%s",
+                        sample.cpuPerMessage(),
+                        sample.databaseCpuPerMessage(),
+                        sample.shares(),
+                        sample.delays()))
                 .orElse("");
     }
 
@@ -116,13 +149,16 @@ final class Report {
         for (Row row : rows.values()) {
             lines.add(String.format(
                     Locale.ROOT,
-                    "  {\"row\": \"%s\", \"unit\": \"%s\", \"reprise\": %s, \"%s\": %s, \"ratio\": %s}",
+                    "  {\"row\": \"%s\", \"unit\": \"%s\", \"reprise\": %s, \"%s\": %s, \"ratio\": %s%s}",
                     row.name(),
                     row.unit(),
                     number(row.reprise().isEmpty() ? Double.NaN : row.reprise().median()),
                     otherName.toLowerCase(Locale.ROOT),
                     number(row.other().isEmpty() ? Double.NaN : row.other().median()),
-                    number(row.ratio())));
+                    number(row.ratio()),
+                    row.bareJdbc().isEmpty()
+                            ? ""
+                            : ", \"bareJdbc\": " + number(row.bareJdbc().median())));
         }
         Files.createDirectories(file.toAbsolutePath().getParent());
         Files.writeString(file, "[\n" + String.join(",\n", lines) + "\n]\n");

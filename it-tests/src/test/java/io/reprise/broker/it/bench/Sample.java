@@ -32,6 +32,11 @@ record Sample(LoadResult measured, CpuTime cpu) {
         return 1e6 * (cpu.server() + cpu.database()) / cpu.elapsed() / perSecond();
     }
 
+    /** Microseconds of the database alone. */
+    double databaseCpuPerMessage() {
+        return 1e6 * cpu.database() / cpu.elapsed() / perSecond();
+    }
+
     /** The percentages of the server, the database, the client and idle time. */
     String shares() {
         return LongStream.of(cpu.server(), cpu.database(), cpu.own(), cpu.idle())
@@ -47,7 +52,7 @@ record Sample(LoadResult measured, CpuTime cpu) {
     void print(int round, String row, String broker) {
         System.out.printf(
                 Locale.ROOT,
-                "round %d  %-18s %-19s %7.0f/s  p50 %6.0f µs  p99 %6.0f µs  CPU %5.0f µs  %s %%%s%n",
+                "round %d  %-21s %-19s %7.0f/s  p50 %6.0f µs  p99 %6.0f µs  CPU %5.0f µs, MariaDB %5.0f µs  %s %%%s%n",
                 round,
                 row,
                 broker,
@@ -55,6 +60,7 @@ record Sample(LoadResult measured, CpuTime cpu) {
                 measured.p50Micros(),
                 measured.p99Micros(),
                 cpuPerMessage(),
+                databaseCpuPerMessage(),
                 shares(),
                 delays());
     }

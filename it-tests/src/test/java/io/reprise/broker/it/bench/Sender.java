@@ -4,9 +4,11 @@ import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
+import jakarta.jms.Message;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends persistent messages to either broker over one long-lived connection, session and producer. It sends either
@@ -24,6 +26,7 @@ final class Sender implements Load.Step {
     private final Connection connection;
     private final Session session;
     private final MessageProducer producer;
+    private @Nullable Bodies bodies;
 
     /**
      * @param messages the number of messages per transaction; 1 sends without a transaction
@@ -51,6 +54,12 @@ final class Sender implements Load.Step {
         return this;
     }
 
+    /** Replaces the default body, which holds zeros. */
+    Sender withBodies(Bodies prepared) {
+        bodies = prepared;
+        return this;
+    }
+
     /** Writes a timestamp at the start of all following bodies. */
     void stamp(long nanos) {
         ByteBuffer.wrap(body).putLong(nanos);
@@ -59,14 +68,21 @@ final class Sender implements Load.Step {
     @Override
     public int run() throws JMSException {
         for (int i = 0; i < messages; i++) {
-            BytesMessage message = session.createBytesMessage();
-            message.writeBytes(body);
-            producer.send(message);
+            producer.send(nextMessage());
         }
         if (messages > 1) {
             session.commit();
         }
         return messages;
+    }
+
+    private Message nextMessage() throws JMSException {
+        if (bodies != null) {
+            return bodies.nextMessage(session);
+        }
+        BytesMessage message = session.createBytesMessage();
+        message.writeBytes(body);
+        return message;
     }
 
     @Override

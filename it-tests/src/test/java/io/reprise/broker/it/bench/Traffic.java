@@ -3,9 +3,10 @@ package io.reprise.broker.it.bench;
 import jakarta.jms.DeliveryMode;
 
 /** What a row sends. With one message per commit, sends are not transacted. */
-record Traffic(String destination, int senders, int messagesPerCommit, int bodyBytes, int deliveryMode) {
+record Traffic(
+        String destination, int senders, int messagesPerCommit, Content content, int bodyBytes, int deliveryMode) {
     static Traffic to(String destination, int senders) {
-        return new Traffic(destination, senders, 1, Sender.BODY_BYTES, DeliveryMode.PERSISTENT);
+        return new Traffic(destination, senders, 1, Content.ZEROS, Sender.BODY_BYTES, DeliveryMode.PERSISTENT);
     }
 
     static Traffic to(BenchBean bean) {
@@ -13,20 +14,24 @@ record Traffic(String destination, int senders, int messagesPerCommit, int bodyB
     }
 
     Traffic inTransactions() {
-        return new Traffic(destination, senders, 100, bodyBytes, deliveryMode);
+        return new Traffic(destination, senders, 100, content, bodyBytes, deliveryMode);
     }
 
     Traffic withBody(int bytes) {
-        return new Traffic(destination, senders, messagesPerCommit, bytes, deliveryMode);
+        return withBody(content, bytes);
+    }
+
+    Traffic withBody(Content newContent, int bytes) {
+        return new Traffic(destination, senders, messagesPerCommit, newContent, bytes, deliveryMode);
     }
 
     Traffic nonPersistent() {
-        return new Traffic(destination, senders, messagesPerCommit, bodyBytes, DeliveryMode.NON_PERSISTENT);
+        return new Traffic(destination, senders, messagesPerCommit, content, bodyBytes, DeliveryMode.NON_PERSISTENT);
     }
 
     /** The parameters of {@link MeasuringServlet}. */
     String query() {
         return "destination=" + destination + "&threads=" + senders + "&messages=" + messagesPerCommit + "&bytes="
-                + bodyBytes + "&deliveryMode=" + deliveryMode;
+                + bodyBytes + "&content=" + content + "&deliveryMode=" + deliveryMode;
     }
 }

@@ -120,14 +120,25 @@ final class Workloads {
     }
 
     Sample deliver(Traffic traffic) throws Exception {
-        Sample sample = timed(
-                peer, "deliver&ahead=" + Math.min(options.ahead(), MAX_AHEAD_BYTES / traffic.bodyBytes()), traffic);
+        Sample sample = timed(peer, "deliver&ahead=" + ahead(traffic), traffic);
         lastRates.put(traffic, sample.perSecond());
         if (traffic.destination().equals(BenchBean.FORWARD.queue())) {
             usedQueues.add(RelayingBean.TARGET);
             requireMessages(RelayingBean.TARGET);
         }
         return sample;
+    }
+
+    /** Measures the latency of one sender of small messages to another queue, while a bean receives the load. */
+    Sample sendBeside(Traffic load) throws Exception {
+        usedQueues.add(BenchRow.UNPAGED_QUEUE);
+        Sample sample = timed(peer, "neighbour&neighbour=" + BenchRow.UNPAGED_QUEUE + "&ahead=" + ahead(load), load);
+        requireMessages(BenchRow.UNPAGED_QUEUE);
+        return sample;
+    }
+
+    private int ahead(Traffic traffic) {
+        return Math.min(options.ahead(), MAX_AHEAD_BYTES / traffic.bodyBytes());
     }
 
     Sample deliverInserting(BenchBean bean) throws Exception {
@@ -232,7 +243,19 @@ final class Workloads {
     }
 
     Sample database(int messagesPerRow) throws Exception {
-        return fromThisJvm(1, () -> server.databaseWriter(messagesPerRow));
+        return database(messagesPerRow, Content.ZEROS, RawInsertStep.STORED_BYTES_PER_MESSAGE);
+    }
+
+    /** Inserts one row for each round of the senders. */
+    Sample bareJdbc(Traffic traffic) throws Exception {
+        return database(traffic.senders(), traffic.content(), traffic.bodyBytes());
+    }
+
+    /** The table is created before the measurement, and dropped after it. */
+    private Sample database(int messagesPerRow, Content content, int bodyBytes) throws Exception {
+        try (Load.Step writer = server.databaseWriter(messagesPerRow, content, bodyBytes)) {
+            return fromThisJvm(1, () -> writer::run);
+        }
     }
 
     private Sample fromThisJvm(int threads, Load.StepFactory steps) throws Exception {
@@ -241,6 +264,9 @@ final class Workloads {
     }
 
     private Sample timed(Peer application, String action, Traffic traffic) throws Exception {
+        if (traffic.content() != Content.ZEROS) {
+            measureInServer(application, "prepare", traffic);
+        }
         return Sample.during(
                 Window.after(options.warmUp(), options.window()), () -> measureInServer(application, action, traffic));
     }
