@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.fixture.BrokerNode;
 import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.engine.vpn.FaultLedger.Event;
+import io.reprise.broker.engine.vpn.FaultWorkload.Load;
 import io.reprise.broker.it.process.FaultyProxy;
 import io.reprise.broker.model.documentation.CampaignPage;
 import io.reprise.broker.model.testing.Seeds;
@@ -25,9 +26,9 @@ import org.junit.jupiter.api.Test;
 
 /** A seeded sequence of faults against an active and a standby broker under load; see docs/design/FAULT-TESTS.md. */
 @NullMarked
-@Tag("campaign")
 class FaultCampaignTest {
     private static final int FAULTS = Integer.getInteger("campaign.faults", 500);
+    private static final int KILLS_OF_EACH = 3;
     private static final int MESSAGES_BETWEEN_FAULTS = 10;
     private static final List<String> WRITTEN_TABLES = List.of("log_entry", "checkpoint");
 
@@ -71,17 +72,43 @@ class FaultCampaignTest {
     }
 
     @Test
+    @Tag("campaign")
     void noMessageIsLostOrCommittedTwice() throws Exception {
+        assertLedgerHolds(Load.MOSTLY_SMALL, schedule());
+
+        CampaignPage.report(
+                "Mixed faults",
+                format("%,d faults", FAULTS),
+                format(
+                        "%,d acknowledgements were confirmed: 0 messages lost, 0 twice.",
+                        ledger.count(Event.ACKNOWLEDGED)));
+    }
+
+    @Test
+    @Tag("system")
+    void bodiesOfMixedSizesSurviveKills() throws Exception {
+        List<Fault> kills = new ArrayList<>();
+        for (int i = 0; i < KILLS_OF_EACH; i++) {
+            kills.addAll(List.of(Fault.KILL_BROKER, Fault.KILL_DATABASE));
+        }
+
+        assertLedgerHolds(Load.MIXED_SIZES, kills);
+
+        assertThat(ledger.received().stream().map(FaultWorkload::sizeBytes).distinct())
+                .containsExactlyInAnyOrderElementsOf(Load.MIXED_SIZES.sizesBytes());
+    }
+
+    private void assertLedgerHolds(Load load, List<Fault> faults) throws Exception {
         prepareSchema();
-        startBroker();
-        startBroker();
+        startBroker(load);
+        startBroker(load);
         awaitProgress("the start");
 
         int injected = 0;
-        for (Fault fault : schedule()) {
+        for (Fault fault : faults) {
             String step = "fault " + ++injected + " " + fault;
             System.out.println(Instant.now() + " " + step);
-            inject(fault, brokers.get(0));
+            inject(fault, brokers.get(0), load);
             awaitProgress(step);
         }
         killBrokers();
@@ -91,12 +118,6 @@ class FaultCampaignTest {
         assertThat(ledger.lost()).as("lost").isEmpty();
         assertThat(ledger.committedTwice()).as("committed twice").isEmpty();
         assertThat(ledger.wronglyDelivered()).as("wrongly delivered").isEmpty();
-        CampaignPage.report(
-                "Mixed faults",
-                format("%,d faults", injected),
-                format(
-                        "%,d acknowledgements were confirmed: 0 messages lost, 0 twice.",
-                        ledger.count(Event.ACKNOWLEDGED)));
     }
 
     private List<Fault> schedule() {
@@ -108,11 +129,11 @@ class FaultCampaignTest {
         return faults.subList(0, FAULTS);
     }
 
-    private void inject(Fault fault, WorkloadProcess active) throws Exception {
+    private void inject(Fault fault, WorkloadProcess active, Load load) throws Exception {
         switch (fault) {
             case KILL_BROKER -> {
                 brokers.remove(0).kill();
-                startBroker();
+                startBroker(load);
             }
             case KILL_DATABASE -> {
                 server.kill();
@@ -199,8 +220,8 @@ class FaultCampaignTest {
         }
     }
 
-    private void startBroker() throws IOException {
-        brokers.add(new WorkloadProcess(server, schema, "broker" + ++started, ledger));
+    private void startBroker(Load load) throws IOException {
+        brokers.add(new WorkloadProcess(server, schema, "broker" + ++started, load, ledger));
     }
 
     private void killBrokers() throws Exception {

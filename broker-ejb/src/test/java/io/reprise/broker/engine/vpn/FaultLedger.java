@@ -51,6 +51,11 @@ final class FaultLedger {
         return totals.count(event);
     }
 
+    /** Messages that arrived with the body that was sent. */
+    List<String> received() {
+        return keys(entry -> entry.count(Event.RECEIVED) > 0);
+    }
+
     /** Confirmed or received messages that are gone although no acknowledgement can have succeeded. The queues must be empty. */
     List<String> lost() {
         return keys(entry -> entry.count(Event.STORED) + entry.count(Event.RECEIVED) > 0
@@ -76,7 +81,6 @@ final class FaultLedger {
 
     @Override
     public synchronized String toString() {
-        return totals.counts + ", distinct messages received: "
-                + keys(entry -> !entry.msgIds.isEmpty()).size();
+        return totals.counts + ", distinct messages received: " + received().size();
     }
 }

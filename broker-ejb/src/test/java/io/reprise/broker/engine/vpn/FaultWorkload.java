@@ -19,11 +19,14 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** The clients of the fault campaign: publishers fill one queue, a transaction moves each message to another, and a consumer drains it. */
@@ -34,6 +37,36 @@ final class FaultWorkload {
     private static final Duration IDLE = Duration.ofMillis(100);
     private static final Duration PACE = Duration.ofMillis(20);
 
+    /** How many threads publish, and the body sizes that they use in turn. */
+    enum Load {
+        /** One body in a hundred is large enough to be uploaded in chunks. */
+        MOSTLY_SMALL(
+                2,
+                Stream.concat(Stream.of(700_000), Collections.nCopies(99, 600).stream())
+                        .toList()),
+        /** Bodies that share an entry, that fill one, and that take one chunk or several. */
+        MIXED_SIZES(4, List.of(100, 1_000_000, 10_000, 300_000, 3_000_000, 1_000, 100_000, 1_100_000, 40_000, 600_000));
+
+        private final int publishers;
+
+        @SuppressWarnings("ImmutableEnumChecker") // The lists are unmodifiable.
+        private final List<Integer> sizesBytes;
+
+        Load(int publishers, List<Integer> sizesBytes) {
+            this.publishers = publishers;
+            this.sizesBytes = sizesBytes;
+        }
+
+        List<Integer> sizesBytes() {
+            return sizesBytes;
+        }
+
+        /** A key ends with the size of its body. */
+        private String key(String process, long number) {
+            return process + "-" + number + "/" + sizesBytes.get((int) (number % sizesBytes.size()));
+        }
+    }
+
     private final BrokerNode node;
     private final Consumer<String> ledger;
 
@@ -42,7 +75,7 @@ final class FaultWorkload {
         this.ledger = ledger;
     }
 
-    /** Runs a broker with its clients until standard input ends. The arguments are the JDBC URL, a unique name and a log file. */
+    /** Runs a broker with its clients until standard input ends. The arguments are the JDBC URL, a unique name, a log file and the load. */
     public static void main(String[] arguments) throws IOException {
         PrintStream ledger = System.out;
         System.setErr(new PrintStream(arguments[2], StandardCharsets.UTF_8));
@@ -53,8 +86,11 @@ final class FaultWorkload {
         FaultWorkload workload =
                 new FaultWorkload(new BrokerNode(arguments[0], options), line -> ledger.print(line + "\n"));
         AtomicLong sent = new AtomicLong();
-        Runnable publisher = () -> workload.publish(arguments[1] + "-" + sent.incrementAndGet());
-        for (Runnable client : List.of(publisher, publisher, workload::forward, workload::consume)) {
+        Load load = Load.valueOf(arguments[3]);
+        Runnable publisher = () -> workload.publish(load.key(arguments[1], sent.incrementAndGet()));
+        List<Runnable> clients = new ArrayList<>(Collections.nCopies(load.publishers, publisher));
+        clients.addAll(List.of(workload::forward, workload::consume));
+        for (Runnable client : clients) {
             new Thread(() -> workload.repeat(client)).start();
         }
         System.in.transferTo(OutputStream.nullOutputStream());
@@ -79,9 +115,18 @@ final class FaultWorkload {
         recordEvent(node.publish(body(key)), Event.STORED, Event.REJECTED, key);
     }
 
-    /** One body in a hundred is large enough to be uploaded in chunks. */
+    static int sizeBytes(String key) {
+        return Integer.parseInt(key.substring(key.indexOf('/') + 1));
+    }
+
+    /** Repeats the key with its position, so that a part from another body or another position is noticed. */
     private static String body(String key) {
-        return (key + " ").repeat(key.endsWith("00") ? 60_000 : 50);
+        int sizeBytes = sizeBytes(key);
+        StringBuilder body = new StringBuilder(sizeBytes + 2 * key.length());
+        while (body.length() < sizeBytes) {
+            body.append(key).append(' ').append(body.length()).append(' ');
+        }
+        return body.substring(0, sizeBytes);
     }
 
     /** Forwards until the queue is empty, every third message in two phases. */

@@ -22,10 +22,12 @@ final class WorkloadProcess {
     private final FutureTask<Boolean> reading;
     private final AtomicInteger stored = new AtomicInteger();
 
-    WorkloadProcess(MariaDbServer server, String schema, String name, FaultLedger ledger) throws IOException {
+    WorkloadProcess(MariaDbServer server, String schema, String name, FaultWorkload.Load load, FaultLedger ledger)
+            throws IOException {
         Path log = Files.createDirectories(Path.of("target", "fault-campaign")).resolve(name + ".log");
         proxy = new FaultyProxy(server.port(), name + "-");
-        process = ChildJvm.start(FaultWorkload.class, server.url(schema, proxy.port()), name, log.toString());
+        process = ChildJvm.start(
+                FaultWorkload.class, server.url(schema, proxy.port()), name, log.toString(), load.name());
         reading = new FutureTask<>(
                 () -> process.readToExit(line -> {
                     if (ledger.add(line) == FaultLedger.Event.STORED) {
