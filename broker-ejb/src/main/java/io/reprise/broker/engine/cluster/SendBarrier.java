@@ -1,8 +1,5 @@
 package io.reprise.broker.engine.cluster;
 
-import io.reprise.broker.model.topic.TopicName;
-import java.util.function.Predicate;
-
 /**
  * Lets a reader on a node that does not own the VPN wait for the non-persistent sends that this node has seen admitted [LOG.md L5]. The
  * waits return at once if there are none. Thread-safe.
@@ -18,8 +15,8 @@ public interface SendBarrier {
      */
     boolean awaitForRead(long startNanos);
 
-    /** Whether one of this node's latest sends to some topics was admitted after a moment. */
-    boolean hasSendAfter(long startNanos, Predicate<TopicName> topics);
+    /** Call it if the repeated read of a receive has found a message; see {@link io.reprise.broker.engine.deliver.SendHold}. */
+    void holdSenders();
 
     void awaitForStatistics(long startNanos);
 }

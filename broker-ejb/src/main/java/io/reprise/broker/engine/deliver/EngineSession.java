@@ -23,7 +23,6 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
-import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.spi.consumer.Receive;
 import io.reprise.broker.model.spi.consumer.RedoBatch;
 import io.reprise.broker.model.work.HandOff;
@@ -71,9 +70,8 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     private volatile @Nullable EngineConnection connection;
 
     // Used only by the receiving thread.
-    private final PollLoop pollLoop = new PollLoop();
+    private final UrgentWaits urgentWaits = new UrgentWaits();
     private boolean hasTaken;
-    private boolean isBusy;
 
     /** Whether its next take prefetches nothing. Guarded by the {@link DispatchMonitor}. */
     boolean takesOnlyOne;
@@ -156,15 +154,11 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
             return takeUntil(deadlineNanos, timedOut, () -> takeNow(timedOut));
         }
         if (context().sends().isEmpty()) {
-            Delivery applied = takeUntil(deadlineNanos, timedOut, () -> takeApplied(timedOut));
-            if (applied == null) {
-                pollLoop.foundNothing(startNanos);
-            }
-            return applied;
+            return takeUntil(deadlineNanos, timedOut, () -> takeApplied(timedOut));
         }
         TakeAfterSends receive = new TakeAfterSends(this, startNanos, () -> takeApplied(timedOut));
         Delivery taken = takeUntil(deadlineNanos, timedOut, receive::inOrder);
-        return taken != null || Thread.currentThread().isInterrupted() ? taken : receive.afterWaiting(pollLoop);
+        return taken != null || Thread.currentThread().isInterrupted() ? taken : receive.afterWaiting();
     }
 
     private @Nullable Delivery takeUntil(
@@ -208,11 +202,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     @Override
     public @Nullable EngineDelivery takeNow(BooleanSupplier timedOut) {
         if (context().sends().isEmpty()) {
-            EngineDelivery taken = takeApplied(timedOut);
-            if (taken == null) {
-                Receive.startOf(timedOut).ifPresent(pollLoop::foundNothing);
-            }
-            return taken;
+            return takeApplied(timedOut);
         }
         OptionalLong start = Receive.startOf(timedOut);
         // A new consumer also begins after earlier sends.
@@ -222,7 +212,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         TakeAfterSends receive =
                 new TakeAfterSends(this, start.orElseGet(System::nanoTime), () -> takeApplied(timedOut));
         EngineDelivery taken = receive.inOrder();
-        return taken == null && start.isPresent() ? receive.afterWaiting(pollLoop) : taken;
+        return taken == null && start.isPresent() ? receive.afterWaiting() : taken;
     }
 
     private @Nullable EngineDelivery takeApplied(BooleanSupplier timedOut) {
@@ -235,16 +225,14 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         EngineDelivery taken = rule != null && rule.isFailing()
                 ? dispatcher.untriedFirst(rule, this).take(timedOut)
                 : takeNext(timedOut);
-        isBusy = taken != null;
         if (taken == null) {
             dispatch.redo().wakeNext();
         }
         return taken;
     }
 
-    /** Whether its latest take found a message. */
-    boolean isBusy() {
-        return isBusy;
+    UrgentWaits urgentWaits() {
+        return urgentWaits;
     }
 
     /** Takes the first of these messages that is still free and matches the selector. None may belong to a group or partition. */

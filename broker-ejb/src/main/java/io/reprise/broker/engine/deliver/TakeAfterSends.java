@@ -6,15 +6,13 @@ import io.reprise.broker.engine.log.KeyDigest;
 import io.reprise.broker.engine.log.MessageKeys;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.message.Message;
-import io.reprise.broker.model.spi.consumer.PollLoop;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a receive see the {@link UnappliedSends} that began before it. It waits only if it would otherwise get nothing, or a message that
- * such a send overtakes or replaces. A session that is working off a backlog waits only for its own thread's urgent messages, because a
- * steady sender of those would otherwise keep it from all others. Used by the session's receiving thread.
+ * such a send overtakes or replaces. {@link UrgentWaits} limits the waits for other threads' urgent messages. Used by the session's receiving thread.
  *
  * @param startNanos when the receive began
  * @param take takes from what has been applied
@@ -26,34 +24,41 @@ record TakeAfterSends(EngineSession session, long startNanos, Supplier<@Nullable
         EndpointSettings settings = session.dispatch().config().settings();
         // The sends are listed first, because one may be applied between the take and the comparison.
         List<Send> earlier = mayReorder(settings) ? earlierSends() : List.of();
-        boolean wasBusy = session.isBusy();
         EngineDelivery taken = take.get();
         if (taken == null || earlier.isEmpty()) {
             return taken;
         }
+        boolean mayWait = session.urgentWaits().areAllowed();
         List<Send> preceding = earlier.stream()
                 .filter(send -> replaces(send.message(), taken.message(), settings)
-                        || ((!wasBusy || isOwn(send)) && overtakes(send.message(), taken.message(), settings)))
+                        || ((mayWait || isOwn(send)) && overtakes(send.message(), taken.message(), settings)))
                 .toList();
         if (preceding.isEmpty()) {
             return taken;
         }
         taken.release();
-        preceding.forEach(Send::await);
+        session.urgentWaits().count(() -> preceding.forEach(Send::await));
         return take.get();
     }
 
     /** Call it after a take has found no message. */
     @Nullable
-    EngineDelivery afterWaiting(PollLoop loop) {
+    EngineDelivery afterWaiting() {
+        if (session.isEnded()) {
+            return null;
+        }
         long endpointId = session.dispatch().config().id();
-        return loop.takeAfterSends(
-                startNanos,
-                start -> !session.isEnded()
-                        && session.context()
-                                .sends()
-                                .awaitBefore(start, send -> send.goesTo(endpointId) && isWanted(send.message())),
-                this::inOrder);
+        Runnable holdSenders = session.context()
+                .sends()
+                .awaitBefore(
+                        startNanos,
+                        send -> send.goesTo(endpointId) && isWanted(send.message()),
+                        session.dispatch().sendHold());
+        EngineDelivery taken = inOrder();
+        if (taken != null) {
+            holdSenders.run();
+        }
+        return taken;
     }
 
     private List<Send> earlierSends() {

@@ -17,12 +17,13 @@ import java.util.function.Predicate;
 
 /**
  * The non-persistent sends that may have returned to their senders, but that the committer has not applied yet. Whatever begins after such
- * a send must see its message, so a reader waits for those that concern it [LOG.md L5]. Senders never wait here. The sends are
+ * a send must see its message, so a reader waits for those that concern it [LOG.md L5]. The sends are
  * bounded by the intake and one entry. Thread-safe; the committer must not wait.
  */
 public final class UnappliedSends {
     private final Queue<Send> sends = new ConcurrentLinkedQueue<>();
     private final AtomicInteger prioritized = new AtomicInteger();
+    private final SendHold topicHold = new SendHold();
     private final long readWaitNanos;
     private final long statisticsWaitNanos;
     private final LongSupplier stalledNanos;
@@ -131,15 +132,28 @@ public final class UnappliedSends {
     }
 
     /** Waits before a read of snapshots or recent messages. Returns like {@link #awaitBefore}. */
-    public boolean awaitTopics(long startNanos, Predicate<TopicName> topics) {
+    public Runnable awaitTopics(long startNanos, Predicate<TopicName> topics) {
         return awaitBefore(
-                startNanos, send -> !send.message.topic().isQueueTopic() && topics.test(send.message.topic()));
+                startNanos,
+                send -> !send.message.topic().isQueueTopic() && topics.test(send.message.topic()),
+                topicHold);
     }
 
-    /** Waits for the matching sends that began before a moment, and returns whether a later one is unapplied now. */
-    boolean awaitBefore(long startNanos, Predicate<Send> filter) {
-        await(startNanos, filter, readWaitNanos);
-        return sends.stream().anyMatch(send -> send.submittedNanos - startNanos > 0 && filter.test(send));
+    /** Returns the hold that the polls of live subscribers put on sends to topics. */
+    public SendHold topicHold() {
+        return topicHold;
+    }
+
+    /** Waits for the matching sends that began before a moment. A receive runs the result if it then finds a message; see {@link SendHold}. */
+    Runnable awaitBefore(long startNanos, Predicate<Send> filter, SendHold hold) {
+        List<Send> earlier = before(startNanos, filter);
+        earlier.forEach(Send::await);
+        if (earlier.isEmpty()
+                || sends.stream().noneMatch(send -> send.submittedNanos - startNanos > 0 && filter.test(send))) {
+            return () -> {};
+        }
+        long latencyNanos = System.nanoTime() - earlier.get(0).submittedNanos;
+        return () -> hold.begin(System.nanoTime(), latencyNanos);
     }
 
     public void awaitForStatistics() {

@@ -403,14 +403,14 @@ public final class EngineVpn implements VpnSpi {
     }
 
     @Override
-    public boolean awaitSends(TopicFilter topics, long startNanos) {
+    public Runnable awaitSends(TopicFilter topics, long startNanos) {
         VpnEpoch epoch = scope.vpn().epochOrNull();
         if (epoch == null) {
-            return false;
+            return () -> {};
         }
-        boolean goesOn = epoch.core().sends().awaitTopics(startNanos, topics::matches);
+        Runnable holdSenders = epoch.core().sends().awaitTopics(startNanos, topics::matches);
         epoch.live().catchUp();
-        return goesOn;
+        return holdSenders;
     }
 
     @Override

@@ -205,7 +205,7 @@ record ControlledVpn(VpnSpi vpn, CallScope scope, ControlledClock clock, Faults 
     }
 
     @Override
-    public boolean awaitSends(TopicFilter topics, long startNanos) {
+    public Runnable awaitSends(TopicFilter topics, long startNanos) {
         return vpn.awaitSends(topics, startNanos);
     }
 

@@ -65,6 +65,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
@@ -263,6 +264,23 @@ class SendVisibilityTest {
     }
 
     @Test
+    void aBusyConsumerGetsAnotherThreadsUrgentMessageFirst() {
+        Consumer<Broker> test = api -> {
+            DeliverySession session = consume(api);
+            storeBacklog(api, 2);
+            assertThat(session.receiveNow()).isNotNull();
+
+            CompletableFuture.runAsync(() -> send(api, 1, message().priority(9).text("urgent")))
+                    .join();
+
+            assertThat(TestVpn.text(Objects.requireNonNull(session.receiveNow())))
+                    .isEqualTo("urgent");
+        };
+        onOneServer(test);
+        onOtherNode(test);
+    }
+
+    @Test
     void aSteadySenderOfUrgentMessagesDoesNotHoldUpTheBacklog() {
         Consumer<Broker> test = api -> {
             storeBacklog(api, 50);
@@ -288,13 +306,36 @@ class SendVisibilityTest {
 
             whileSending(api, message(), () -> {
                 for (int loop = 0; loop < 3; loop++) {
-                    send(api, SENT, message().text("own"));
+                    IntStream.range(0, SENT)
+                            .forEach(i -> sendPerhapsHeld(api, message().text("own")));
                     List<String> received = Stream.generate(
                                     () -> timed ? session.receive(Duration.ofNanos(1)) : session.receiveNow())
                             .takeWhile(Objects::nonNull)
                             .map(TestVpn::text)
                             .toList();
                     assertThat(received).filteredOn("own"::equals).hasSize(SENT);
+                }
+            });
+        };
+        onOneServer(test);
+        onOtherNode(test);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void eachPollGetsTheMessageThatASteadySenderHasAnnounced(boolean timed) {
+        Consumer<Broker> test = api -> {
+            DeliverySession session = consume(api);
+            List<CountDownLatch> returned = Stream.generate(() -> new CountDownLatch(1))
+                    .limit(STEADY_SENDS)
+                    .toList();
+
+            whileSending(api, message(), index -> returned.get(index).countDown(), () -> {
+                for (int i = 0; i < 40; i++) {
+                    Latches.await(returned.get(i));
+                    assertThat(timed ? session.receive(Duration.ofNanos(1)) : session.receiveNow())
+                            .as("poll %d", i)
+                            .isNotNull();
                 }
             });
         };
@@ -316,14 +357,19 @@ class SendVisibilityTest {
         onOtherNode(test);
     }
 
-    /** Another thread sends about four messages during each commit. The reader must finish before that thread has. */
     private static void whileSending(Broker api, MessageBuilder message, Runnable reader) {
+        whileSending(api, message, index -> {}, reader);
+    }
+
+    /** Another thread sends about four messages during each commit. The reader must finish before that thread has. */
+    private static void whileSending(Broker api, MessageBuilder message, IntConsumer afterEach, Runnable reader) {
         AtomicBoolean done = new AtomicBoolean();
         CountDownLatch begun = new CountDownLatch(1);
         CompletableFuture<Integer> sent = CompletableFuture.supplyAsync(() -> {
             int count = 0;
             for (; count < STEADY_SENDS && !done.get(); count++) {
-                send(api, 1, message);
+                sendPerhapsHeld(api, message);
+                afterEach.accept(count);
                 begun.countDown();
                 LockSupport.parkNanos(SLOW_DISK.toNanos() / 4);
             }
@@ -523,6 +569,10 @@ class SendVisibilityTest {
         for (int i = 0; i < times; i++) {
             assertThat(vpn(api).commit(WorkUnit.sending(message.build()))).isInstanceOf(CommitOutcome.Admitted.class);
         }
+    }
+
+    private static void sendPerhapsHeld(Broker api, MessageBuilder message) {
+        vpn(api).commit(WorkUnit.sending(message.build())).orThrow();
     }
 
     private static MessageVpn vpn(Broker api) {

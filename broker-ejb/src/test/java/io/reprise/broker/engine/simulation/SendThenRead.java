@@ -14,6 +14,10 @@ import io.reprise.broker.model.vpn.MessageVpn;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -23,10 +27,12 @@ import java.util.stream.Stream;
  */
 record SendThenRead(int node, int messages, Reader reader) implements Step {
     private static final Duration SLOW_DISK = Duration.ofMillis(2);
+    private static final int STEADY_SENDS = 2_000;
 
     enum Reader {
         POLL,
         SHORT_RECEIVE,
+        POLL_BESIDE_SENDER,
         BROWSER,
         STATISTICS,
         PURGE
@@ -53,17 +59,18 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
             for (int i = 0; i < messages; i++) {
                 vpn.commit(WorkUnit.sending(message)).orThrow();
             }
-            long seen = read(vpn, queue.name());
+            long seen = read(vpn, queue.name(), message);
             world.deployment.store().slowAppends(Duration.ZERO);
             Violation.check(
                     seen == messages, "visibility of sends", "%s saw %d of %d messages", reader, seen, messages);
         }
     }
 
-    private long read(MessageVpn vpn, String queue) {
+    private long read(MessageVpn vpn, String queue, Message message) {
         return switch (reader) {
             case POLL -> receive(vpn, queue, Duration.ZERO);
             case SHORT_RECEIVE -> receive(vpn, queue, Duration.ofNanos(1));
+            case POLL_BESIDE_SENDER -> pollBesideSender(vpn, queue, message);
             case BROWSER -> count(vpn.browse(EndpointKind.QUEUE, queue, "")::next);
             case STATISTICS ->
                 vpn.endpoints().endpointStatistics(EndpointKind.QUEUE, queue).totalMsgCount();
@@ -76,6 +83,33 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
                 DeliverySession session = flow.openSession()) {
             return count(() -> session.take(timeout));
         }
+    }
+
+    /** Another thread goes on sending. No poll may miss a send that has returned, and one must find the queue empty before that thread gives up. */
+    private long pollBesideSender(MessageVpn vpn, String queue, Message message) {
+        AtomicInteger returned = new AtomicInteger(messages);
+        AtomicBoolean done = new AtomicBoolean();
+        CompletableFuture<Boolean> wasStopped = CompletableFuture.supplyAsync(() -> {
+            while (!done.get() && returned.get() < STEADY_SENDS) {
+                vpn.commit(WorkUnit.sending(message)).orThrow();
+                returned.incrementAndGet();
+                LockSupport.parkNanos(SLOW_DISK.toNanos() / 4);
+            }
+            return done.get();
+        });
+        int received = -1;
+        int expected;
+        try (Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, queue, "reader"));
+                DeliverySession session = flow.openSession()) {
+            do {
+                received++;
+                expected = returned.get();
+            } while (session.take(Duration.ZERO) != null);
+        } finally {
+            done.set(true);
+        }
+        Violation.check(wasStopped.join(), "end of a loop of polls", "it went on for %d messages", received);
+        return messages - Math.max(0, expected - received);
     }
 
     private static long count(Supplier<?> next) {

@@ -116,6 +116,13 @@ class SimulationTest {
         assertKeepsGuarantees(Trace.of(0, Trace.Mode.SINGLE, steps));
     }
 
+    @ParameterizedTest
+    @EnumSource(SendThenRead.Reader.class)
+    void eachReaderSeesTheSendsThatHaveReturned(SendThenRead.Reader reader) {
+        assertKeepsGuarantees(
+                Trace.of(0, Trace.Mode.SINGLE, List.of(new SendThenRead(0, 3, reader), new FinalDrain())));
+    }
+
     /** The random traces rarely reject a message while its dead message queue is disabled. */
     @Test
     void messageThatABeanRejectsIsHeldUntilItCanBeDeadLettered() {

@@ -88,9 +88,9 @@ public interface VpnSpi extends DeliverySettler {
      * Does nothing while the VPN is unavailable.
      *
      * @param startNanos see {@link io.reprise.broker.model.spi.consumer.Receive}
-     * @return whether a later send is on its way; see {@link io.reprise.broker.model.spi.consumer.PollLoop}
+     * @return what the receive must run if it then finds a message. It keeps a steady sender from making a loop of polls endless
      */
-    boolean awaitSends(TopicFilter topics, long startNanos);
+    Runnable awaitSends(TopicFilter topics, long startNanos);
 
     /** Returns the store of large bodies, for a {@link BodyUpload}. May wait for the VPN to have an owner. */
     BodyStoreSpi bodies();

@@ -9,7 +9,6 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
-import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class LiveFlow implements ConsumerFlow {
     private final InstantSource clock;
     private final LiveSource source;
-    private final PollLoop.Sends awaitSends;
+    private final LongFunction<Runnable> awaitSends;
     private final FailedChanges failedChanges;
     /** Lets one thread poll at a time, and guards the source and the released deliveries. */
     private final Object pollLock = new Object();
@@ -44,7 +44,7 @@ public final class LiveFlow implements ConsumerFlow {
 
     private LiveFlow(
             Function<Runnable, LiveSource> subscribe,
-            PollLoop.Sends awaitSends,
+            LongFunction<Runnable> awaitSends,
             FailedChanges failedChanges,
             InstantSource clock) {
         this.awaitSends = awaitSends;
@@ -146,8 +146,8 @@ public final class LiveFlow implements ConsumerFlow {
     }
 
     /** See {@link VpnSpi#awaitSends}. */
-    boolean awaitSends(long startNanos) {
-        return !isFinished() && awaitSends.awaitBefore(startNanos);
+    Runnable awaitSends(long startNanos) {
+        return isFinished() ? () -> {} : awaitSends.apply(startNanos);
     }
 
     /** Skips expired messages. */

@@ -3,7 +3,6 @@ package io.reprise.broker.ra.live;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
-import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.spi.consumer.Receive;
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 /** One session of a live subscriber (a topic subscriber without a queue). Used by one thread at a time, but any thread may release. */
 final class LiveSession implements ConsumerSession {
     private final LiveFlow flow;
-    private final PollLoop pollLoop = new PollLoop();
     /** The flow's signal count before the last take. */
     private long lastSignalCount;
 
@@ -36,7 +34,12 @@ final class LiveSession implements ConsumerSession {
     }
 
     private @Nullable Delivery takeAfterSends(long startNanos) {
-        return pollLoop.takeAfterSends(startNanos, flow::awaitSends, this::takeNext);
+        Runnable holdSenders = flow.awaitSends(startNanos);
+        Delivery taken = takeNext();
+        if (taken != null) {
+            holdSenders.run();
+        }
+        return taken;
     }
 
     private @Nullable Delivery takeNext() {

@@ -8,12 +8,10 @@ import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
-import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.spi.consumer.Receive;
 import io.reprise.broker.model.spi.consumer.RemoteSession;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
 import io.reprise.broker.model.spi.memory.MemoryUse;
-import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.work.Uninterruptibly;
 import java.time.Duration;
 import java.util.HashMap;
@@ -21,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +41,6 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     private final boolean remote;
     private final @Nullable MemoryAccount memory;
     private final SessionInbox inbox;
-    private final PollLoop pollLoop = new PollLoop();
     private final Map<Long, DeliveryCopy> unsettled = new HashMap<>();
     private boolean closed;
 
@@ -59,9 +55,6 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     private Request request = Request.NONE;
     private boolean prefetchOnAck;
     private long latestToken;
-
-    /** This node does not know the endpoint's subscriptions, so the latest message's topic stands for them. */
-    private volatile @Nullable TopicName latestTopic;
 
     /** False if the latest take was a {@link Poll}. */
     private boolean waits;
@@ -157,14 +150,11 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
             return null;
         }
         SendBarrier barrier = SendBarrier.of(owner.link());
-        AtomicBoolean hasWaited = new AtomicBoolean();
-        return pollLoop.takeAfterSends(
-                startNanos,
-                start -> {
-                    hasWaited.set(barrier.awaitForRead(start));
-                    return barrier.hasSendAfter(start, topic -> topic.equals(latestTopic));
-                },
-                () -> hasWaited.get() ? take.get() : null);
+        Delivery next = barrier.awaitForRead(startNanos) ? take.get() : null;
+        if (next != null) {
+            barrier.holdSenders();
+        }
+        return next;
     }
 
     /** After a time-out the poll stays open, and its answer wakes the consumer. */
@@ -276,7 +266,6 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         }
         DeliveryCopy delivery = new DeliveryCopy(this, owner.nextToken(), arrival.frame(), arrival.arrivedMillis());
         latestToken = delivery.token();
-        latestTopic = delivery.message().topic();
         unsettled.put(latestToken, delivery.withoutContent());
         // The owner dead-letters a message that has expired in the inbox.
         if (delivery.hasExpired(owner.clock.millis())) {

@@ -239,19 +239,20 @@ record RoutedVpn(
 
     /** The owner answers a read of snapshots only after it has signalled the subscribers of earlier messages. */
     @Override
-    public boolean awaitSends(TopicFilter topics, long startNanos) {
+    public Runnable awaitSends(TopicFilter topics, long startNanos) {
         if (!(vpn.route().target() instanceof Target.Remote owner)) {
             return local.awaitSends(topics, startNanos);
         }
         SendBarrier barrier = SendBarrier.of(owner.link());
-        if (barrier.awaitForRead(startNanos)) {
-            try {
-                RoutedManagement.of(routes, name()).administration().snapshot("");
-            } catch (BrokerException ownerHasLeft) {
-                // The subscription has ended with the link.
-            }
+        if (!barrier.awaitForRead(startNanos)) {
+            return () -> {};
         }
-        return barrier.hasSendAfter(startNanos, topic -> !topic.isQueueTopic() && topics.matches(topic));
+        try {
+            RoutedManagement.of(routes, name()).administration().snapshot("");
+        } catch (BrokerException ownerHasLeft) {
+            // The subscription has ended with the link.
+        }
+        return barrier::holdSenders;
     }
 
     @Override

@@ -5,15 +5,12 @@ import io.reprise.broker.engine.cluster.LinkHandler;
 import io.reprise.broker.engine.cluster.SendBarrier;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.engine.configuration.EngineSettings;
+import io.reprise.broker.engine.deliver.SendHold;
 import io.reprise.broker.model.publish.WorkUnit;
-import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.work.Uninterruptibly;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  * overtake them and stores nothing. It does so only for a reader, and has one such <em>probe</em> open at a time. Guarded by its monitor.
  */
 final class AdmittedSends implements LinkHandler, SendBarrier {
-    private static final int RECENT_SENDS = 256;
-
     private final Link link;
     private final EngineSettings settings;
 
@@ -32,13 +27,12 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     /** Like {@link #unprobedSinceNanos}, for the sends that the open probe covers; null if none is open. */
     private @Nullable Long probedSinceNanos;
 
-    /** The latest {@link #RECENT_SENDS}, oldest first. */
-    private final Deque<Recent> recent = new ArrayDeque<>();
+    /** This node does not know where its sends go, so the hold applies to all of them. */
+    private final SendHold hold = new SendHold();
 
     private long probeStartNanos;
     private @Nullable Long probeEndNanos;
-
-    private record Recent(TopicName topic, long admittedNanos) {}
+    private long probeLatencyNanos;
 
     AdmittedSends(Link link, EngineSettings settings) {
         this.link = link;
@@ -46,20 +40,22 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     }
 
     /** Call it before the sender is answered. */
-    synchronized void admitted(TopicName topic) {
-        long nowNanos = System.nanoTime();
-        if (recent.size() == RECENT_SENDS) {
-            recent.remove();
-        }
-        recent.add(new Recent(topic, nowNanos));
+    synchronized void admitted() {
         if (unprobedSinceNanos == null) {
-            unprobedSinceNanos = nowNanos;
+            unprobedSinceNanos = System.nanoTime();
         }
     }
 
     @Override
-    public synchronized boolean hasSendAfter(long startNanos, Predicate<TopicName> topics) {
-        return recent.stream().anyMatch(send -> send.admittedNanos() - startNanos > 0 && topics.test(send.topic()));
+    public synchronized void holdSenders() {
+        if (unprobedSinceNanos != null) {
+            hold.begin(System.nanoTime(), probeLatencyNanos);
+        }
+    }
+
+    /** Whether a non-persistent send must wait for its commit now. */
+    boolean isHolding() {
+        return hold.isOn(System.nanoTime());
     }
 
     @Override
@@ -110,6 +106,7 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     private synchronized void endProbe() {
         probedSinceNanos = null;
         probeEndNanos = System.nanoTime();
+        probeLatencyNanos = probeEndNanos - probeStartNanos;
         notifyAll();
     }
 

@@ -63,8 +63,7 @@ final class PendingSend implements PendingOutcomeSpi {
 
     private CommitOutcome noteIfAdmitted(CommitOutcome outcome, Link link) {
         if (outcome instanceof CommitOutcome.Admitted) {
-            link.handler(AdmittedSends.class)
-                    .admitted(request.unit().publishes().get(0).topic());
+            link.handler(AdmittedSends.class).admitted();
         }
         return outcome;
     }
