@@ -17,6 +17,7 @@ import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.conditions.ArchConditions;
 import io.reprise.broker.engine.ServerAccessRule;
 import io.reprise.broker.engine.SpiRules;
 import java.time.Instant;
@@ -137,8 +138,15 @@ class ArchitectureTest {
             .orShould()
             .callMethod(System.class, "currentTimeMillis")
             .orShould()
-            .dependOnClassesThat()
-            .belongToAnyOf(Date.class);
+            .accessTargetWhere(DescribedPredicate.describe(
+                    "is a member of Date other than toInstant, which the dates of an X509Certificate need",
+                    access -> access.getTargetOwner().isEquivalentTo(Date.class)
+                            && !access.getName().equals("toInstant")))
+            .orShould(ArchConditions.have(DescribedPredicate.describe(
+                    "a field, parameter or result of type Date",
+                    type -> type.getMembers().stream()
+                            .flatMap(member -> member.getAllInvolvedRawTypes().stream())
+                            .anyMatch(used -> used.isEquivalentTo(Date.class)))));
 
     @ArchTest
     static final ArchRule printsNothing = NO_CLASSES_SHOULD_ACCESS_STANDARD_STREAMS;

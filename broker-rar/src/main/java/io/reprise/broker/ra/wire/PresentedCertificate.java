@@ -1,12 +1,12 @@
 package io.reprise.broker.ra.wire;
 
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.model.spi.wire.CertificateChain;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
@@ -39,7 +39,9 @@ final class PresentedCertificate implements X509TrustManager {
                 LOG.log(System.Logger.Level.DEBUG, "The listener's certificate cannot be read", ended);
             }
         }
-        return new CertificateChain(presented.chain).end();
+        return presented.chain.stream()
+                .map(certificate -> certificate.getNotAfter().toInstant())
+                .min(Comparator.naturalOrder());
     }
 
     private void shakeHands(SSLContext serverContext) throws GeneralSecurityException, SSLException {
