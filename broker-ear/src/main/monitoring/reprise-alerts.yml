@@ -4,13 +4,17 @@ groups:
   - name: reprise
     interval: 15s
     rules:
-      # A node gets four more minutes to restart while the rest of its cluster runs, as in a rolling upgrade.
+      # A node gets four more minutes to restart, as in a rolling upgrade. In order, the terms say: it was a member of a cluster;
+      # that cluster runs; a node has left it; no other node is down; and no VPN had to fail over, as it does after a crash.
       - alert: RepriseDown
         expr: >-
           up{job="reprise"} == 0
           unless on (job, instance) (
-            max_over_time(reprise_cluster_nodes{state="member"}[4m]) > 1
+            max_over_time(reprise_cluster_nodes{state="member"}[4m]) > 0
             and on (job) reprise_cluster_nodes{state="member"} > 0
+            and on (job) min by (job) (min_over_time(reprise_cluster_nodes{state="member"}[5m])) < count by (job) (up)
+            and on (job) count by (job) (up == 0) == 1
+            unless on (job) increase(reprise_cluster_failovers_total[5m]) > 0
           )
         for: 1m
         labels: {severity: critical}
@@ -38,15 +42,21 @@ groups:
           description: "Run `reprise status`, and check the database."
           manual: docs/operations.md#troubleshooting
 
+      # The broker may leave out a detail that is 0. An endpoint with a condition has a gap instead, because its details come later in line.
+      - record: reprise:endpoint_zero
+        expr: 0 * group by (job, vpn, kind, endpoint) (reprise_endpoint_condition{severity!~"warning|critical"})
+
       # These series stay the same when a restart or failover resets the counters or moves the VPN to another node.
       - record: reprise:endpoint_backlog
-        expr: max by (job, vpn, kind, endpoint) (reprise_endpoint_backlog_messages)
+        expr: max by (job, vpn, kind, endpoint) (reprise_endpoint_backlog_messages) or reprise:endpoint_zero
       - record: reprise:endpoint_backlog_age
-        expr: max by (job, vpn, kind, endpoint) (reprise_endpoint_backlog_age_seconds)
+        expr: max by (job, vpn, kind, endpoint) (reprise_endpoint_backlog_age_seconds) or reprise:endpoint_zero
       - record: reprise:endpoint_retrying
-        expr: max by (job, vpn, kind, endpoint) (reprise_endpoint_retrying_messages)
+        expr: max by (job, vpn, kind, endpoint) (reprise_endpoint_retrying_messages) or reprise:endpoint_zero
       - record: reprise:endpoint_replay_left
-        expr: max by (job, vpn, kind, endpoint) (reprise_endpoint_replay_remaining_messages + reprise_endpoint_replay_pending_messages)
+        expr: >-
+          max by (job, vpn, kind, endpoint) (reprise_endpoint_replay_remaining_messages + reprise_endpoint_replay_pending_messages)
+          or reprise:endpoint_zero
 
       # The severity is the broker's. An unavailable database affects every endpoint, and is one alarm.
       # The messages of a sleeping MQTT session, and of an endpoint that you have exempted, are meant to wait.
@@ -157,8 +167,8 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "VPN {{ $labels.vpn }} has more endpoints in trouble than have metrics, so some raise no alert of their own."
-          description: "Run `reprise status`, or list them all in the monitor API with `where=condition!=ok`."
-          manual: docs/monitoring.md#metrics
+          description: "Run `reprise status`, and list the monitor API's `queues` with `sort=age`. To export more, raise reprise.engine.detailSamples."
+          manual: docs/monitoring.md#size-of-a-scrape
 
       - alert: RepriseNonDurableBacklog
         expr: max by (job, vpn) (reprise_temporary_subscriptions_in_trouble) > 0
@@ -195,8 +205,9 @@ groups:
           description: "Look for a slow disk, locks or a running backup. `reprise status` measures a round trip and a flush."
           manual: docs/operations.md#sizing
 
+      # ACME clients renew when 30 days are left. `reprise status` gives its advice from 31.
       - alert: RepriseCertificateExpiring
-        expr: 0 < reprise_wire_certificate_remaining_seconds < 31 * 86400
+        expr: 0 < reprise_wire_certificate_remaining_seconds < 28 * 86400
         labels: {severity: warning}
         annotations:
           summary: "The certificate of the listener {{ $labels.listener }} on {{ $labels.instance }} expires in {{ $value | humanizeDuration }}."

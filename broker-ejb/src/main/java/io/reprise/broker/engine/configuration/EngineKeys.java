@@ -110,6 +110,14 @@ public final class EngineKeys {
             86_400_000,
             30_000,
             "Time for which a consumer may hold a message without progress before its endpoint is reported as stuck.");
+    public static final Attribute<Long> DETAIL_SAMPLES = number(
+            "reprise.engine.detailSamples",
+            "samples",
+            0,
+            1_000_000,
+            0,
+            "Room in a scrape for the details of endpoints and the histograms of beans (docs/monitoring.md). "
+                    + "0 derives a small budget from the size of the scrape.");
     public static final Attribute<Long> REPLAY_LOG_WAIT = number(
             "reprise.engine.replayLogWait",
             "ms",

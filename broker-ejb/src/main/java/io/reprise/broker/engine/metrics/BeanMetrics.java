@@ -10,37 +10,39 @@ import io.reprise.broker.model.spi.management.MessageTimes;
 import io.reprise.broker.model.spi.management.TimedActivation;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.DoubleStream;
 
-/** The histogram of the time that this server's beans take. Activations of one class on one endpoint share their series. */
-record BeanMetrics(Supplier<List<TimedActivation>> activations) implements Collector {
-    static final int MAX_BEANS = 200;
+/** The histogram of the time that this server's beans take, at one scrape. */
+record BeanMetrics(List<Times> beans) implements Collector {
+    /** A bean's buckets, including the unbounded one, its count and its sum. */
+    static final int SAMPLES = MessageTimes.upperBoundsMillis().length + 3;
 
     private static final double MILLIS_PER_SECOND = 1e3;
 
-    @Override
-    public MetricSnapshot collect() {
-        Map<TimedActivation.Bean, List<MessageTimes>> beans = new LinkedHashMap<>();
-        for (TimedActivation activation : activations.get()) {
-            beans.computeIfAbsent(activation.bean(), first -> new ArrayList<>()).add(activation.messageTimes());
+    /** Activations of one class on one endpoint share their series. */
+    record Times(TimedActivation.Bean bean, ClassicHistogramBuckets buckets, long totalMillis) {
+        boolean hasMessages() {
+            return buckets.stream().anyMatch(bucket -> bucket.getCount() > 0);
         }
-        HistogramSnapshot.Builder histogram = HistogramSnapshot.builder()
-                .name("reprise_bean_duration_seconds")
-                .help(
-                        "Time that a bean takes for a message, including the end of its transaction. Has the label bean, and"
-                                + " covers a server's first " + MAX_BEANS + " beans by name.");
-        beans.entrySet().stream()
-                .limit(MAX_BEANS)
-                .forEach(bean -> histogram.dataPoint(dataPoint(bean.getKey(), bean.getValue())));
-        return histogram.build();
     }
 
-    private static HistogramDataPointSnapshot dataPoint(TimedActivation.Bean bean, List<MessageTimes> times) {
+    static List<Times> busiestFirst(List<TimedActivation> activations) {
+        Map<TimedActivation.Bean, List<MessageTimes>> beans = new LinkedHashMap<>();
+        for (TimedActivation activation : activations) {
+            beans.computeIfAbsent(activation.bean(), first -> new ArrayList<>()).add(activation.messageTimes());
+        }
+        return beans.entrySet().stream()
+                .map(bean -> sum(bean.getKey(), bean.getValue()))
+                .sorted(Comparator.comparingLong(Times::totalMillis).reversed())
+                .toList();
+    }
+
+    private static Times sum(TimedActivation.Bean bean, List<MessageTimes> times) {
         double[] upperBounds = DoubleStream.concat(
                         Arrays.stream(MessageTimes.upperBoundsMillis())
                                 .mapToDouble(millis -> millis / MILLIS_PER_SECOND),
@@ -51,12 +53,30 @@ record BeanMetrics(Supplier<List<TimedActivation>> activations) implements Colle
             long[] own = each.counts();
             Arrays.setAll(counts, bucket -> counts[bucket] + own[bucket]);
         }
+        return new Times(
+                bean,
+                ClassicHistogramBuckets.of(upperBounds, counts),
+                times.stream().mapToLong(MessageTimes::totalMillis).sum());
+    }
+
+    @Override
+    public MetricSnapshot collect() {
+        HistogramSnapshot.Builder histogram = HistogramSnapshot.builder()
+                .name("reprise_bean_duration_seconds")
+                .help(
+                        "Time that a bean takes for a message, including the end of its transaction. Has the label bean.");
+        beans.forEach(times -> histogram.dataPoint(dataPoint(times)));
+        return histogram.build();
+    }
+
+    private static HistogramDataPointSnapshot dataPoint(Times times) {
+        TimedActivation.Bean bean = times.bean();
         return HistogramDataPointSnapshot.builder()
                 .labels(Labels.of("vpn", bean.vpnName(), "bean", bean.className())
                         .add("kind", bean.kind().name().toLowerCase(Locale.ROOT))
                         .add("endpoint", bean.endpointName()))
-                .classicHistogramBuckets(ClassicHistogramBuckets.of(upperBounds, counts))
-                .sum(times.stream().mapToLong(MessageTimes::totalMillis).sum() / MILLIS_PER_SECOND)
+                .classicHistogramBuckets(times.buckets())
+                .sum(times.totalMillis() / MILLIS_PER_SECOND)
                 .build();
     }
 }

@@ -40,13 +40,12 @@ public final class EndpointSampler {
             }
         }
         all.sort(ORDER);
-        List<EndpointSample> chosen =
-                all.stream().limit(MAX_ENDPOINTS).map(Ranked::sample).toList();
+        List<Ranked> chosen = all.subList(0, Math.min(all.size(), MAX_ENDPOINTS));
         List<Ranked> omitted = all.subList(chosen.size(), all.size());
         BacklogLookups backlogs = lookups.computeIfAbsent(epoch, first -> new BacklogLookups());
-        backlogs.update(epoch, chosen);
+        backlogs.update(epoch, chosen.stream().map(Ranked::sample).toList());
         return new EndpointSeries(
-                chosen.stream().map(sample -> values(sample, epoch, backlogs)).toList(),
+                chosen.stream().map(each -> values(each, epoch, backlogs)).toList(),
                 omitted.size(),
                 omitted.stream().filter(each -> each.rank.isTrouble()).count(),
                 countTemporaryInTrouble(epoch));
@@ -61,7 +60,8 @@ public final class EndpointSampler {
                 .count();
     }
 
-    private static EndpointSeries.Values values(EndpointSample sample, VpnEpoch epoch, BacklogLookups backlogs) {
+    private static EndpointSeries.Values values(Ranked ranked, VpnEpoch epoch, BacklogLookups backlogs) {
+        EndpointSample sample = ranked.sample;
         long nowMillis = epoch.core().clock().millis();
         double oldestSeconds = new EngineTraffic(epoch)
                 .oldestMillis(sample.config(), sample.dispatch()).stream()
@@ -75,6 +75,7 @@ public final class EndpointSampler {
                 sample.metrics(),
                 sample.due(),
                 sample.condition(),
+                ranked.rank,
                 sample.config().settings().maxSpoolBytes(),
                 sample.dispatch().traffic().get(Statistic.DEAD_LETTERED_MSGS),
                 oldestSeconds,

@@ -11,10 +11,14 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointCondition;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
 /** The per-endpoint metrics of one VPN, for the endpoints that the {@link EndpointSampler} has chosen. */
 public record EndpointSeries(List<Values> endpoints, int omitted, long omittedInTrouble, long temporaryInTrouble) {
+    /** The alert rules take a younger backlog for one that its consumers have caught up with. */
+    private static final double LATE_SECONDS = 5;
+
     /** The last three components are NaN if they cannot be read now. */
     record Values(
             EndpointKind kind,
@@ -23,6 +27,7 @@ public record EndpointSeries(List<Values> endpoints, int omitted, long omittedIn
             DispatchMetrics metrics,
             DueMessages due,
             EndpointCondition condition,
+            EndpointSample.Rank rank,
             long quotaBytes,
             long deadLettered,
             double oldestSeconds,
@@ -35,15 +40,45 @@ public record EndpointSeries(List<Values> endpoints, int omitted, long omittedIn
         double backlog() {
             return due.count() + stored.own().postponed() + (Double.isNaN(replayRemaining) ? 0 : replayRemaining);
         }
+
+        boolean isLate() {
+            return Double.isNaN(backlogSeconds) || backlogSeconds >= LATE_SECONDS;
+        }
+
+        boolean isReplaying() {
+            return stored.replay().state().isRunning();
+        }
+
+        long ready() {
+            return metrics.waiting(stored.messages());
+        }
+
+        long delivering() {
+            return metrics.inFlight() + metrics.inDoubt();
+        }
+
+        long scheduled() {
+            return metrics.delayed() - due.retrying();
+        }
+
+        long undeliverable() {
+            return counters().undeliverable() + counters().consumerRejected();
+        }
     }
 
+    /** Registers the series that each of the endpoints has. */
     static void register(PrometheusRegistry registry, EngineMetrics.Source<EndpointSeries> source) {
-        Declarations metrics = new Declarations(registry, source);
+        Declarations metrics = new Declarations(registry, source, endpoint -> true);
         registerUsage(metrics);
-        registerStates(metrics);
-        registerBacklog(metrics);
         registerCounters(metrics);
         metrics.condition();
+    }
+
+    static void registerDetails(
+            PrometheusRegistry registry, EngineMetrics.Source<EndpointSeries> source, DetailBudget budget) {
+        for (EndpointDetail detail : EndpointDetail.values()) {
+            registerDetail(detail, new Declarations(registry, source, endpoint -> budget.has(endpoint, detail)));
+        }
     }
 
     private static void registerUsage(Declarations metrics) {
@@ -62,26 +97,37 @@ public record EndpointSeries(List<Values> endpoints, int omitted, long omittedIn
                 each -> each.quotaBytes == 0 ? 0 : each.stored.usedBytes() / (double) each.quotaBytes);
     }
 
-    /** These add up to {@code reprise_endpoint_messages}. */
-    private static void registerStates(Declarations metrics) {
-        metrics.gauge(
-                "ready_messages",
-                "Messages that are due, and that no consumer has received.",
-                each -> each.metrics.waiting(each.stored.messages()));
-        metrics.gauge(
-                "delivering_messages",
-                "Messages that consumers have received and not settled, or acknowledged in prepared transactions.",
-                each -> each.metrics.inFlight() + each.metrics.inDoubt());
-        metrics.gauge(
-                "scheduled_messages",
-                "Messages that wait for their delivery time.",
-                each -> each.metrics.delayed() - each.due.retrying());
-        metrics.gauge(
-                "retrying_messages",
-                "Failed messages that wait for their redelivery delay.",
-                each -> each.due.retrying());
-        metrics.gauge(
-                "held_messages", "Messages that are corrupt or cannot be dead-lettered.", each -> each.metrics.held());
+    private static void registerDetail(EndpointDetail detail, Declarations metrics) {
+        switch (detail) {
+            case BACKLOG -> registerBacklog(metrics);
+            case LOSSES -> registerLosses(metrics);
+            case REPLAY -> registerReplay(metrics);
+            case READY ->
+                metrics.gauge(
+                        "ready_messages", "Messages that are due, and that no consumer has received.", Values::ready);
+            case DELIVERING ->
+                metrics.gauge(
+                        "delivering_messages",
+                        "Messages that consumers have received and not settled, or acknowledged in prepared transactions.",
+                        Values::delivering);
+            case SCHEDULED ->
+                metrics.gauge("scheduled_messages", "Messages that wait for their delivery time.", Values::scheduled);
+            case RETRYING ->
+                metrics.gauge(
+                        "retrying_messages",
+                        "Failed messages that wait for their redelivery delay.",
+                        each -> each.due.retrying());
+            case HELD ->
+                metrics.gauge(
+                        "held_messages",
+                        "Messages that are corrupt or cannot be dead-lettered.",
+                        each -> each.metrics.held());
+            case UNDELIVERABLE ->
+                metrics.counter(
+                        "undeliverable",
+                        "Messages that reached their delivery limit or were rejected, whether they were moved or deleted.",
+                        Values::undeliverable);
+        }
     }
 
     private static void registerBacklog(Declarations metrics) {
@@ -94,6 +140,9 @@ public record EndpointSeries(List<Values> endpoints, int omitted, long omittedIn
                 "backlog_age_seconds",
                 "Time since the backlog's first message fell due, or its replay began; 0 without a backlog, NaN if unreadable.",
                 Values::backlogSeconds);
+    }
+
+    private static void registerReplay(Declarations metrics) {
         metrics.gauge(
                 "postponed_messages",
                 "New messages that wait behind the endpoint's replay.",
@@ -123,6 +172,9 @@ public record EndpointSeries(List<Values> endpoints, int omitted, long omittedIn
                 each -> each.counters().redelivered());
         metrics.counter(
                 "dead_lettered", "Messages moved from the endpoint to its dead message queue.", Values::deadLettered);
+    }
+
+    private static void registerLosses(Declarations metrics) {
         metrics.counter(
                 "expired",
                 "Messages that expired on the endpoint, whether they were moved or deleted.",
@@ -131,13 +183,10 @@ public record EndpointSeries(List<Values> endpoints, int omitted, long omittedIn
                 "overflowed",
                 "Messages evicted because the endpoint was full.",
                 each -> each.counters().overflowed());
-        metrics.counter(
-                "undeliverable",
-                "Messages that reached their delivery limit or were rejected, whether they were moved or deleted.",
-                each -> each.counters().undeliverable() + each.counters().consumerRejected());
     }
 
-    private record Declarations(PrometheusRegistry registry, EngineMetrics.Source<EndpointSeries> source) {
+    private record Declarations(
+            PrometheusRegistry registry, EngineMetrics.Source<EndpointSeries> source, Predicate<Values> exported) {
         void counter(String name, String help, ToDoubleFunction<Values> value) {
             CounterWithCallback.builder()
                     .name("reprise_endpoint_" + name + "_total")
@@ -174,8 +223,10 @@ public record EndpointSeries(List<Values> endpoints, int omitted, long omittedIn
         }
 
         private void report(ToDoubleFunction<Values> value, GaugeWithCallback.Callback callback) {
-            source.forEach((vpn, series) -> series.endpoints.forEach(each -> callback.call(
-                    value.applyAsDouble(each), vpn, each.kind.name().toLowerCase(Locale.ROOT), each.name)));
+            source.forEach((vpn, series) -> series.endpoints.stream()
+                    .filter(exported)
+                    .forEach(each -> callback.call(
+                            value.applyAsDouble(each), vpn, each.kind.name().toLowerCase(Locale.ROOT), each.name)));
         }
     }
 }

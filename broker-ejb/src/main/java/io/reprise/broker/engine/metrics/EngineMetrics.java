@@ -5,6 +5,8 @@ import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Info;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.DataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.reprise.broker.engine.commit.CommitListener;
 import io.reprise.broker.engine.room.BacklogMemory;
@@ -49,6 +51,7 @@ public final class EngineMetrics {
     private final VpnHistograms histograms = new VpnHistograms(registry);
     private final List<ScrapeCache<?>> caches = new CopyOnWriteArrayList<>();
     private final Object scrapeLock = new Object();
+    private volatile DetailMetrics details = new DetailMetrics(sink -> {}, List::of, 0);
 
     /** Supplies a value for each VPN during a scrape. */
     public interface Source<T> {
@@ -90,19 +93,17 @@ public final class EngineMetrics {
                 .register(registry);
     }
 
-    public void registerEndpoints(Source<EndpointSeries> source) {
+    /** @param detailSamples the budget for the endpoints' details and the beans' histograms; 0 derives it from the size of the scrape */
+    public void registerEndpointsAndBeans(
+            Source<EndpointSeries> source, Supplier<List<TimedActivation>> activations, int detailSamples) {
         Source<EndpointSeries> cached = cachePerScrape(source);
+        details = new DetailMetrics(cached, activations, detailSamples);
         EndpointSeries.register(registry, cached);
         series(cached)
                 .gauge(
                         "reprise_endpoints_omitted",
                         "Durable endpoints beyond the limit of per-endpoint series.",
                         EndpointSeries::omitted);
-        series(cached)
-                .gauge(
-                        "reprise_endpoints_omitted_in_trouble",
-                        "Omitted endpoints that are in trouble, and that the alert rules therefore cannot name.",
-                        EndpointSeries::omittedInTrouble);
         series(cached)
                 .gauge(
                         "reprise_temporary_subscriptions_in_trouble",
@@ -190,15 +191,17 @@ public final class EngineMetrics {
                 .register(registry);
     }
 
-    public void registerBeans(Supplier<List<TimedActivation>> activations) {
-        registry.register(new BeanMetrics(activations));
-    }
-
     public void registerListeners(WireRegistry wire, InstantSource clock) {
         new WireMetrics(registry, wire, clock).register();
     }
 
-    public void registerCluster(Supplier<List<NodeView>> nodes) {
+    public void registerCluster(Supplier<List<NodeView>> nodes, LongSupplier failovers) {
+        CounterWithCallback.builder()
+                .name("reprise_cluster_failovers_total")
+                .help(
+                        "VPNs that this node took over because their owner's heartbeat stopped. A planned stop does not count.")
+                .callback(callback -> callback.call(failovers.getAsLong()))
+                .register(registry);
         GaugeWithCallback.builder()
                 .name("reprise_cluster_nodes")
                 .help(
@@ -264,12 +267,27 @@ public final class EngineMetrics {
     }
 
     public void write(OutputStream out) throws IOException {
-        MetricSnapshots snapshots;
+        MetricSnapshots basic;
+        MetricSnapshots detailed;
         synchronized (scrapeLock) {
             caches.forEach(ScrapeCache::clear);
-            snapshots = registry.scrape();
+            basic = registry.scrape();
+            detailed = details.scrape(basic.stream()
+                    .flatMap(metric -> metric.getDataPoints().stream())
+                    .mapToInt(EngineMetrics::samples)
+                    .sum());
             caches.forEach(ScrapeCache::clear);
         }
-        new PrometheusTextFormatWriter(true).write(out, snapshots);
+        PrometheusTextFormatWriter writer = new PrometheusTextFormatWriter(true);
+        writer.write(out, basic);
+        writer.write(out, detailed);
+    }
+
+    /** A histogram has a count and a sum beside its buckets. */
+    private static int samples(DataPointSnapshot point) {
+        int values = point instanceof HistogramDataPointSnapshot histogram
+                ? histogram.getClassicBuckets().size() + 2
+                : 1;
+        return values + (point.hasCreatedTimestamp() ? 1 : 0);
     }
 }

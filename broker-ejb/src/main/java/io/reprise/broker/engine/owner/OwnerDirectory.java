@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class OwnerDirectory {
     private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<String>> cutOffListeners = new CopyOnWriteArrayList<>();
+    private final AtomicLong failovers = new AtomicLong();
     private volatile Map<String, Owner> owners = Map.of();
     private volatile @Nullable Membership membership;
     private volatile long readNanos = System.nanoTime();
@@ -56,6 +58,15 @@ public final class OwnerDirectory {
     /** Returns whether the owners were read from the database within the given time. */
     public boolean wasReadWithin(Duration time) {
         return System.nanoTime() - readNanos < time.toNanos();
+    }
+
+    /** Returns how often this node has taken a VPN over from an owner that fell silent without releasing it. */
+    public long failovers() {
+        return failovers.get();
+    }
+
+    void countFailover() {
+        failovers.incrementAndGet();
     }
 
     /** Passes on another node's report that it cannot read the database. */

@@ -126,6 +126,9 @@ public final class OwnerElection {
             synchronized (this) {
                 apply(sequence.incrementAndGet(), () -> observations.update(taken));
             }
+            if (observed.usesHeartbeat() && !observed.released() && !isOwn(observed)) {
+                directory.countFailover();
+            }
             return store;
         } catch (BrokerException failure) {
             if (failure.code() == ErrorCode.LIVE_OWNER_EXISTS) {

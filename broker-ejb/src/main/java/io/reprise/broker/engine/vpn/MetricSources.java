@@ -17,10 +17,9 @@ record MetricSources(EngineBroker broker, VpnRegistry vpns) {
     void register(EngineMetrics metrics, OwnedVpn.EngineContext context, HistoryListMonitor history) {
         metrics.registerMemory(context.memory(), context.backlogMemory(), context.failures());
         metrics.registerListeners(broker.shared(WireRegistry.class, WireRegistry::new), context.clock());
-        Activations activations = broker.shared(Activations.class, Activations::new);
-        metrics.registerBeans(() -> activations.ofType(TimedActivation.class));
         metrics.registerDatabaseHistory(history::length);
-        metrics.registerCluster(() -> broker.forClients().cluster().nodes());
+        metrics.registerCluster(
+                () -> broker.forClients().cluster().nodes(), vpns.ownership().directory()::failovers);
 
         PushCountersRegistry pushes = broker.shared(PushCountersRegistry.class, PushCountersRegistry::new);
         metrics.registerPushes(
@@ -30,7 +29,11 @@ record MetricSources(EngineBroker broker, VpnRegistry vpns) {
         metrics.registerLive(ofAll(VpnSupervisor::liveStatistics));
         metrics.registerReplayLogs(
                 wherePresent(vpn -> broker.administration(vpn).replayLogMetrics()));
-        metrics.registerEndpoints(ofOwned(new EndpointSampler()::sample));
+        Activations activations = broker.shared(Activations.class, Activations::new);
+        metrics.registerEndpointsAndBeans(
+                ofOwned(new EndpointSampler()::sample),
+                () -> activations.ofType(TimedActivation.class),
+                context.settings().detailSamples());
         metrics.registerStorage(ofOwned(OwnedVpn::storage));
         metrics.registerOldestMessages(
                 ofOwned(vpn -> new OldestMessageFinder(vpn.core())::find),

@@ -58,6 +58,7 @@ class ConfigurationTest {
                 entry("reprise.engine.backlogMemory", "49"),
                 entry("reprise.engine.maxFailurePause", "11"),
                 entry("reprise.engine.stuckDeliveryAge", "1200"),
+                entry("reprise.engine.detailSamples", "900"),
                 entry("reprise.engine.idleTransaction", "6")));
 
         assertThat(EngineSettings.from(configuration, "n"))
@@ -78,6 +79,7 @@ class ConfigurationTest {
                         49 << 20,
                         Duration.ofMillis(11),
                         Duration.ofMillis(1_200),
+                        900,
                         Duration.ofSeconds(2)));
         assertThat(DatabaseOptions.from(configuration))
                 .isEqualTo(new DatabaseOptions(
@@ -198,6 +200,7 @@ class ConfigurationTest {
                 "reprise.engine.definitionsConflict",
                 "reprise.engine.publishTimeout",
                 "reprise.engine.stuckDeliveryAge",
+                "reprise.engine.detailSamples",
                 "reprise.engine.maxFailurePause",
                 "reprise.engine.maxPublisherIds",
                 "reprise.upgrade.hold");

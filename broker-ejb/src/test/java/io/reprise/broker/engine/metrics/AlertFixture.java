@@ -9,9 +9,14 @@ import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.wire.ListenerView;
+import io.reprise.broker.model.spi.wire.Protocol;
+import io.reprise.broker.model.spi.wire.WireRegistry;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -35,8 +40,22 @@ abstract class AlertFixture {
     }
 
     void useTwoNodes(FormatLevel level) {
+        useNodes(2, level);
+    }
+
+    void useNodes(int count, FormatLevel level) {
         broker.close();
-        broker = start(2, level);
+        broker = start(count, level);
+    }
+
+    /** Reports the certificate of the listener {@code mqtts}, as the adapter does. */
+    void presentCertificate(Duration remaining) {
+        broker.owner()
+                .broker()
+                .shared(WireRegistry.class, WireRegistry::new)
+                .certificateRead(
+                        new ListenerView(Protocol.MQTT, true, "127.0.0.1", 8883),
+                        Optional.of(broker.clock().instant().plus(remaining)));
     }
 
     @AfterEach

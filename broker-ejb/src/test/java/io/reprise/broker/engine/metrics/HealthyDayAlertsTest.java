@@ -1,12 +1,19 @@
 package io.reprise.broker.engine.metrics;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.reprise.broker.engine.metrics.MonitoredCluster.Consumer;
 import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.spi.management.AdviceCode;
+import io.reprise.broker.model.spi.management.Checklist;
+import io.reprise.broker.model.vpn.Broker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -171,6 +178,65 @@ class HealthyDayAlertsTest extends AlertFixture {
             broker.start(broker.node(index));
             broker.run(3, evenly(120));
         }
+
+        alerts.expectQuietSoFar();
+    }
+
+    @Test
+    void clusterIsRestartedWithoutAPauseOrAHandover() {
+        useTwoNodes(FormatLevel.LATEST);
+        broker.run(2);
+
+        for (int index : new int[] {1, 0}) {
+            broker.stop(broker.node(index));
+            broker.run(3.5);
+            broker.start(broker.node(index));
+        }
+        broker.run(2);
+
+        alerts.expectQuietSoFar();
+    }
+
+    /** An ACME client renews when 30 days are left, at its next daily run. */
+    @Test
+    void certificateIsRenewedAMonthBeforeItsEnd() {
+        presentCertificate(Duration.ofDays(32));
+        assertThat(advice()).doesNotContain(AdviceCode.CERTIFICATE_EXPIRING);
+        presentCertificate(Duration.ofDays(30));
+        assertThat(advice()).contains(AdviceCode.CERTIFICATE_EXPIRING);
+        broker.run(5);
+        presentCertificate(Duration.ofDays(29));
+        broker.run(5);
+
+        presentCertificate(Duration.ofDays(90));
+        broker.run(1);
+
+        alerts.expectQuietSoFar();
+    }
+
+    private Stream<AdviceCode> advice() {
+        return Checklist.of(broker.owner().broker()).run(Broker.DEFAULT_VPN).stream()
+                .map(Checklist.Advice::code);
+    }
+
+    /** Beyond the budget for details, a backlog of 0 has no series. */
+    @Test
+    void eachBatchIsDoneBeforeTheNextAmongHundredsOfQueues() {
+        broker.createQueues(200, "all");
+        broker.consume(ORDERS, 120);
+
+        broker.run(15, inBatches(300, 3));
+
+        alerts.expectQuietSoFar();
+    }
+
+    @Test
+    void moreBatchesDrainThanHaveDetails() {
+        broker.createQueues(100, "all");
+        IntStream.range(0, 100).forEach(number -> broker.consume("q" + number, 4));
+        broker.publish("all", 60);
+
+        broker.run(12);
 
         alerts.expectQuietSoFar();
     }

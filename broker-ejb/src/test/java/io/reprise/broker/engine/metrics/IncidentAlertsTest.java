@@ -15,16 +15,13 @@ import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.management.Alarms;
-import io.reprise.broker.model.spi.wire.ListenerView;
-import io.reprise.broker.model.spi.wire.Protocol;
-import io.reprise.broker.model.spi.wire.WireRegistry;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -350,7 +347,7 @@ class IncidentAlertsTest extends AlertFixture {
 
         broker.run(IN_TIME - 7, inBatches(200, 1));
 
-        alerts.expectFiring(BACKLOG);
+        alerts.expectFiring(BACKLOG, "RepriseDown");
     }
 
     @Test
@@ -431,6 +428,42 @@ class IncidentAlertsTest extends AlertFixture {
     }
 
     @Test
+    void ownerOfAClusterCrashes() {
+        useTwoNodes(FormatLevel.LATEST);
+        broker.run(1);
+        broker.killOwner();
+
+        broker.run(1.25);
+
+        alerts.expectFiring("RepriseDown");
+        broker.run(6);
+        alerts.expectFiring("RepriseDown");
+    }
+
+    @Test
+    void nodeOfAClusterRunsButCannotBeScraped() {
+        useTwoNodes(FormatLevel.LATEST);
+        broker.run(1);
+        broker.refuseScrapes(broker.node(1));
+
+        broker.run(1.25);
+
+        alerts.expectFiring("RepriseDown");
+    }
+
+    @Test
+    void twoNodesOfAClusterStop() {
+        useNodes(3, FormatLevel.LATEST);
+        broker.run(1);
+        broker.stop(broker.node(1));
+        broker.stop(broker.node(2));
+
+        broker.run(1.25);
+
+        alerts.expectCount("RepriseDown", 2);
+    }
+
+    @Test
     void ownerVanishesFromServiceDiscovery() {
         useTwoNodes(FormatLevel.LATEST);
         broker.run(1);
@@ -443,17 +476,24 @@ class IncidentAlertsTest extends AlertFixture {
 
     @Test
     void certificateExpires() {
-        WireRegistry wire = broker.owner().broker().shared(WireRegistry.class, WireRegistry::new);
-        ListenerView listener = new ListenerView(Protocol.MQTT, true, "127.0.0.1", 8883);
-        wire.certificateRead(listener, Optional.of(broker.clock().instant().plusSeconds(90)));
+        presentCertificate(Duration.ofSeconds(90));
 
         broker.run(1);
         alerts.expectFiring("RepriseCertificateExpiring mqtts");
         broker.run(1);
         alerts.expectFiring("RepriseCertificateExpired mqtts");
 
-        wire.certificateRead(listener, Optional.of(broker.clock().instant().plus(Duration.ofDays(32))));
+        presentCertificate(Duration.ofDays(90));
         expectClearAfter(0.25);
+    }
+
+    @Test
+    void certificateIsNotRenewedInTime() {
+        presentCertificate(Duration.ofDays(28));
+
+        broker.run(0.25);
+
+        alerts.expectFiring("RepriseCertificateExpiring mqtts");
     }
 
     @Test
@@ -491,7 +531,7 @@ class IncidentAlertsTest extends AlertFixture {
 
     @Test
     void smallBacklogIsNoticedAmongDeepHealthyQueues() {
-        createQueues(510);
+        broker.createQueues(510, "all");
         long tomorrow = broker.clock().instant().plus(Duration.ofDays(1)).toEpochMilli();
         broker.publish("all", 10, message -> message.deliveryTimeMillis(tomorrow));
         broker.change(ORDERS, Map.of("egressEnabled", false));
@@ -502,22 +542,66 @@ class IncidentAlertsTest extends AlertFixture {
         alerts.expectFiring(BACKLOG);
     }
 
+    @ParameterizedTest
+    @CsvSource({"200, 1", "1400, 7"})
+    void growingBatchesAreNoticedAmongHundredsOfQueues(int size, int everyMinutes) {
+        broker.createQueues(200, "all");
+        long tomorrow = broker.clock().instant().plus(Duration.ofDays(1)).toEpochMilli();
+        broker.publish("all", 1, message -> message.deliveryTimeMillis(tomorrow));
+        Consumer bean = broker.consume(ORDERS, 120);
+        broker.run(1);
+
+        broker.run(IN_TIME, inBatches(size, everyMinutes));
+
+        alerts.expectFiring(BACKLOG);
+        bean.perMinute = 2_000;
+        expectClearAfter(1.5);
+    }
+
+    @Test
+    void smallBacklogIsNoticedAmongDeeperQueuesWithoutConsumers() {
+        broker.createQueues(100, "all");
+        broker.publish("all", 10);
+        broker.change(ORDERS, Map.of("egressEnabled", false));
+        broker.publish(ORDERS, 2);
+
+        broker.run(IN_TIME);
+
+        alerts.expectCount("RepriseEndpointCondition", 100);
+        alerts.expectCount("RepriseBacklogNotShrinking", 1);
+    }
+
+    @Test
+    void messagesExpireAllAtOnceAmongHundredsOfQueues() {
+        broker.createQueues(200, "all");
+        broker.change(ORDERS, Map.of("deadMsgQueue", ""));
+        broker.publish(ORDERS, 50, message -> message.ttlMillis(60_000));
+
+        broker.run(3);
+
+        alerts.expectFiring(EXPIRING);
+    }
+
+    @Test
+    void moreBacklogsAreNotWorkedOffThanHaveDetails() {
+        broker.createQueues(100, "all");
+        IntStream.range(0, 100).forEach(number -> broker.change("q" + number, Map.of("egressEnabled", false)));
+        broker.publish("all", 2);
+
+        broker.run(IN_TIME);
+
+        alerts.expectCount("RepriseBacklogNotShrinking", 75);
+        alerts.expectCount("RepriseEndpointsOmitted", 1);
+    }
+
     @Test
     void moreEndpointsAreInTroubleThanHaveSeries() {
-        createQueues(510);
+        broker.createQueues(510, "all");
         broker.publish("all", 2);
 
         broker.run(8.5);
 
         alerts.expectCount("RepriseEndpointCondition", 500);
         alerts.expectCount("RepriseEndpointsOmitted", 1);
-    }
-
-    private void createQueues(int count) {
-        for (int number = 0; number < count; number++) {
-            broker.owner()
-                    .administration()
-                    .createEndpoint(QUEUE, "q" + number, TestVpn.queue(), TestVpn.filters("all"));
-        }
     }
 }

@@ -7,6 +7,7 @@ import io.reprise.broker.engine.deliver.DueMessages;
 import io.reprise.broker.engine.deliver.statistics.DispatchCounters;
 import io.reprise.broker.engine.deliver.statistics.DispatchMetrics;
 import io.reprise.broker.engine.room.BacklogMemory;
+import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.engine.state.StorageUsage;
 import io.reprise.broker.model.build.BuildInfo;
@@ -18,13 +19,12 @@ import io.reprise.broker.model.live.LiveStatistics;
 import io.reprise.broker.model.management.EndpointCondition;
 import io.reprise.broker.model.management.VpnStatistics;
 import io.reprise.broker.model.replay.ReplayLogStatus;
+import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.spi.ThreadFailures;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.management.Events;
-import io.reprise.broker.model.spi.management.MessageTimes;
 import io.reprise.broker.model.spi.management.PushCounters;
 import io.reprise.broker.model.spi.management.Retention;
-import io.reprise.broker.model.spi.management.TimedActivation;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.spi.wire.ListenerView;
 import io.reprise.broker.model.spi.wire.Protocol;
@@ -38,7 +38,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that docs/reference/metrics.md lists exactly the metrics that a scrape returns. */
@@ -47,7 +46,42 @@ class MetricsDocumentTest {
             "ACTIVE", 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
             0);
 
-    private record IdleBean(Bean bean, MessageTimes messageTimes) implements TimedActivation {}
+    private static EndpointSeries.Values replayingQueue() {
+        EndpointReplay replay = new EndpointReplay(
+                ReplayState.ACTIVE,
+                1,
+                0,
+                0,
+                1,
+                0,
+                0,
+                1,
+                0,
+                List.of(),
+                0,
+                0,
+                0,
+                0,
+                EndpointReplay.NONE.failure(),
+                0,
+                0,
+                List.of(),
+                EndpointReplay.NONE.scope());
+        EndpointSummary none = EndpointSummary.NONE;
+        return new EndpointSeries.Values(
+                EndpointKind.QUEUE,
+                "q",
+                new EndpointSummary(none.own(), 0, 0, 0, 0, replay, 0, 0, 0, none.unconsumed()),
+                new DispatchMetrics(0, 0, 0, 0, 0, 0, 0, new DispatchCounters()),
+                new DueMessages(0, 0, 0),
+                EndpointCondition.OK,
+                EndpointSample.Rank.ORDINARY,
+                0,
+                0,
+                0,
+                0,
+                0);
+    }
 
     private static String scrape() throws IOException {
         EngineMetrics metrics = new EngineMetrics();
@@ -64,30 +98,14 @@ class MetricsDocumentTest {
         metrics.registerOldestMessages(
                 sink -> sink.accept("default", () -> Retention.OldestMessage.NONE), Runnable::run);
         metrics.registerRejections(sink -> sink.accept("default", Map.of(ErrorCode.BACK_PRESSURE, 2L)));
-        metrics.registerEndpoints(sink -> sink.accept(
-                "default",
-                new EndpointSeries(
-                        List.of(new EndpointSeries.Values(
-                                EndpointKind.QUEUE,
-                                "q",
-                                EndpointSummary.NONE,
-                                new DispatchMetrics(0, 0, 0, 0, 0, 0, 0, new DispatchCounters()),
-                                new DueMessages(0, 0, 0),
-                                EndpointCondition.OK,
-                                0,
-                                0,
-                                0,
-                                0,
-                                0)),
-                        0,
-                        0,
-                        0)));
+        metrics.registerEndpointsAndBeans(
+                sink -> sink.accept("default", new EndpointSeries(List.of(replayingQueue()), 0, 0, 0)),
+                () -> List.of(FakeBean.idle("shop.OrderBean")),
+                0);
         metrics.registerStorage(sink -> sink.accept("default", new StorageUsage(0, 0, 0)));
         metrics.registerMemory(new MemoryBudget(0, task -> {}), new BacklogMemory(0), new ThreadFailures());
         metrics.registerDatabaseHistory(() -> 7);
-        metrics.registerCluster(List::of);
-        metrics.registerBeans(() -> List.of(new IdleBean(
-                new TimedActivation.Bean("default", "shop.OrderBean", EndpointKind.QUEUE, "q"), new MessageTimes())));
+        metrics.registerCluster(List::of, () -> 0);
         WireRegistry wire = new WireRegistry();
         wire.certificateRead(new ListenerView(Protocol.AMQP, true, "127.0.0.1", 5671), Optional.of(Instant.EPOCH));
         metrics.registerListeners(wire, InstantSource.system());
@@ -117,21 +135,6 @@ class MetricsDocumentTest {
     }
 
     @Test
-    void seriesOfBeansAreBounded() throws IOException {
-        EngineMetrics metrics = new EngineMetrics();
-        metrics.registerBeans(() -> IntStream.rangeClosed(0, BeanMetrics.MAX_BEANS)
-                .mapToObj(number -> new TimedActivation.Bean("default", "Bean" + number, EndpointKind.QUEUE, "q"))
-                .<TimedActivation>map(bean -> new IdleBean(bean, new MessageTimes()))
-                .toList());
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-
-        metrics.write(out);
-
-        assertThat(out.toString(StandardCharsets.UTF_8).lines().filter(line -> line.startsWith("reprise_bean_")))
-                .hasSize(200 * 18);
-    }
-
-    @Test
     void documentIsCurrent() throws IOException {
         Map<String, String> helps = new TreeMap<>();
         Map<String, String> types = new TreeMap<>();
@@ -150,8 +153,8 @@ class MetricsDocumentTest {
 
                         Generated from the engine's registry; do not edit. `/reprise/metrics` serves these in Prometheus
                         text format, in base units. A VPN's metrics have the label `vpn`. Alarms, events
-                        and rejections are also labelled by name. `reprise_endpoint_*` has `kind` and `endpoint`. See also
-                        [Monitoring](../monitoring.md).
+                        and rejections are also labelled by name. `reprise_endpoint_*` has `kind` and `endpoint`. Some of its series,
+                        and the beans' histograms, are [left out](../monitoring.md#size-of-a-scrape) while they are 0 or have no room.
 
                         """ + table);
     }

@@ -8,6 +8,7 @@ import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.InMemoryCluster.Node;
 import io.reprise.broker.engine.fixture.ManualScheduler;
 import io.reprise.broker.engine.fixture.SettableClock;
+import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.EngineInternals;
 import io.reprise.broker.engine.vpn.EngineThreads;
@@ -61,8 +62,12 @@ final class MonitoredCluster implements InMemoryCluster.Environment, AutoCloseab
     private boolean databaseAway;
 
     MonitoredCluster(Recording recording, int nodes, FormatLevel level) {
+        this(recording, nodes, level, settings -> settings);
+    }
+
+    MonitoredCluster(Recording recording, int nodes, FormatLevel level, UnaryOperator<TestSettings> settings) {
         this.recording = recording;
-        cluster = InMemoryCluster.startAt(level, nodes, settings -> settings, this);
+        cluster = InMemoryCluster.startAt(level, nodes, settings, this);
         for (int index = 0; index < nodes; index++) {
             discovered.add(cluster.node(index));
         }
@@ -178,12 +183,20 @@ final class MonitoredCluster implements InMemoryCluster.Environment, AutoCloseab
         }
         stopped.add(node);
         node.stop();
+        if (node == owner && !stopped.containsAll(discovered)) {
+            owner = cluster.owner(Broker.DEFAULT_VPN);
+        }
     }
 
     void start(Node node) {
         node.restart();
         stopped.remove(node);
         owner = cluster.owner(Broker.DEFAULT_VPN);
+    }
+
+    /** The node keeps running, as when Prometheus has a wrong password for it. */
+    void refuseScrapes(Node node) {
+        stopped.add(node);
     }
 
     void setDiscovered(Node node, boolean listed) {
@@ -209,6 +222,13 @@ final class MonitoredCluster implements InMemoryCluster.Environment, AutoCloseab
 
     void createQueue(String name, Map<String, ?> attributes) {
         owner.administration().createEndpoint(QUEUE, name, TestVpn.queue().with(attributes), TestVpn.filters(name));
+    }
+
+    /** Creates the queues {@code q0}, {@code q1} and so on, which subscribe to one topic. */
+    void createQueues(int count, String topic) {
+        for (int number = 0; number < count; number++) {
+            owner.administration().createEndpoint(QUEUE, "q" + number, TestVpn.queue(), TestVpn.filters(topic));
+        }
     }
 
     void change(String queue, Map<String, ?> attributes) {

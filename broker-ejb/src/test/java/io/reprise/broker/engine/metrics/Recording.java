@@ -47,9 +47,10 @@ final class Recording {
         put("up{" + target + "}", text == null ? "0" : "1");
         Stream.ofNullable(text)
                 .flatMap(String::lines)
+                .map(line -> line.contains("{") ? line.replace("} ", ",} ") : line.replaceFirst(" ", "{} "))
                 .filter(line -> line.contains("{") && usedMetrics.contains(line.substring(0, line.indexOf('{'))))
                 .forEach(line -> put(
-                        line.substring(0, line.lastIndexOf('}')) + "," + target + "}",
+                        line.substring(0, line.lastIndexOf('}')) + target + "}",
                         line.substring(line.lastIndexOf(' ') + 1)));
     }
 

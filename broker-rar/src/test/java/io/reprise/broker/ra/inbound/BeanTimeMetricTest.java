@@ -48,9 +48,9 @@ class BeanTimeMetricTest {
                         .replaceAll(" +", " "))
                 .contains(
                         METRIC + "bucket le= 0.005 1",
-                        METRIC + "bucket le= 0.02 1",
-                        METRIC + "bucket le= 0.05 2",
-                        METRIC + "bucket le= 300.0 2",
+                        METRIC + "bucket le= 0.025 1",
+                        METRIC + "bucket le= 0.1 2",
+                        METRIC + "bucket le= 60.0 2",
                         METRIC + "bucket le= +Inf 3",
                         METRIC + "sum 700.045"));
     }

@@ -42,8 +42,10 @@ class MonitoringFilesTest {
         assertThat(queries).hasSizeGreaterThan(20);
         String rules = Files.readString(RULES);
         queries.addAll(Set.copyOf(matches("(reprise_\\w+)", rules)));
-        // PrometheusIT has a bean and a TLS listener, and IncidentAlertsTest a rejected send.
-        queries.removeIf(query -> query.matches(".*reprise_(bean_|wire_certificate_|messages_rejected_by_reason).*"));
+        // PrometheusIT has a bean, a replay and a TLS listener, and IncidentAlertsTest a rejected send.
+        queries.removeIf(
+                query -> query.matches(
+                        ".*reprise_(bean_|endpoint_replay_|endpoint_postponed_|wire_certificate_|messages_rejected_by_reason).*"));
         server.vpn()
                 .createReplayLog(
                         "all", ReplayLogSettings.DEFAULTS.with(Map.of("ingressEnabled", true, "maxSpoolUsage", 1)));

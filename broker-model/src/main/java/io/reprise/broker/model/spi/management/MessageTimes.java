@@ -6,9 +6,8 @@ import java.util.stream.Stream;
 
 /** A histogram of the times that one bean takes for its messages. Thread-safe, and its sessions do not contend for it. */
 public final class MessageTimes {
-    private static final long[] UPPER_BOUNDS_MILLIS = {
-        2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 30_000, 60_000, 300_000
-    };
+    /** They are few, because each is a sample for each bean in a scrape. */
+    private static final long[] UPPER_BOUNDS_MILLIS = {5, 25, 100, 500, 2_500, 10_000, 60_000};
 
     private final LongAdder[] buckets = Stream.generate(LongAdder::new)
             .limit(UPPER_BOUNDS_MILLIS.length + 1L)
