@@ -5,18 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.it.database.EmbeddedMariaDb;
-import io.reprise.broker.it.fixture.Api;
 import io.reprise.broker.it.manual.ManualPage;
 import io.reprise.broker.it.manual.PageShell;
 import io.reprise.broker.it.process.FreePort;
-import io.reprise.broker.it.process.JavaProcess;
-import io.reprise.broker.it.server.ApplicationUser;
-import io.reprise.broker.it.server.ServerSettings;
-import io.reprise.broker.it.server.WildFlyServer;
-import io.reprise.broker.it.suite.BrokerEar;
+import io.reprise.broker.it.server.ServerManagement;
+import io.reprise.broker.it.setup.Installation;
+import io.reprise.broker.it.setup.ShippedServer;
+import io.reprise.broker.it.setup.UnpackedArchive;
 import io.reprise.broker.it.suite.RepriseClient;
+import io.reprise.broker.it.suite.TestSchema;
 import io.reprise.broker.it.trace.ShippingBean;
-import io.reprise.broker.it.wire.Listeners;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
@@ -37,8 +35,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the {@code prometheus} on the PATH as docs/monitoring.md prints it, against a server whose TLS listener is set up and renewed as
- * docs/listeners.md prints it. Incidents that take ten minutes run on the test clock, in {@code IncidentAlertsTest}.
+ * Runs the {@code prometheus} on the PATH as docs/monitoring.md prints it, against a server that was installed with {@code --production}.
+ * Its TLS listener is set up and renewed as docs/listeners.md prints it. Incidents that take ten minutes run on the test clock, in
+ * {@code IncidentAlertsTest}.
  */
 @Tag("system")
 class PrometheusIT {
@@ -46,9 +45,7 @@ class PrometheusIT {
     private static final Path FILES = Path.of("..", "broker-ear", "src", "main", "monitoring");
     private static final ManualPage MONITORING = ManualPage.named("monitoring.md");
     private static final ManualPage LISTENERS = ManualPage.named("listeners.md");
-    private static final ApplicationUser ADMIN = ApplicationUser.withGeneratedPassword("admin", "reprise-admin");
-    private static final ApplicationUser SCRAPER =
-            ApplicationUser.withGeneratedPassword("prometheus", "reprise-monitor");
+    private static final String SCRAPER_PASSWORD = "a-Password-to-scrape-1";
 
     private final String address = "127.0.0.1:" + FreePort.any();
 
@@ -59,24 +56,27 @@ class PrometheusIT {
     void alertsAndDashboardWorkOnARealPrometheus() throws Exception {
         createCertificate(20);
         try (EmbeddedMariaDb database = EmbeddedMariaDb.startTemporary();
-                WildFlyServer server = createServer(database)) {
-            server.start();
-            server.management().deploy(BrokerEar.file());
-            RepriseClient broker = new RepriseClient(server.httpUri(), ADMIN.name(), ADMIN.password());
+                ShippedServer server = ShippedServer.unpack()) {
+            install(server, database);
+            RepriseClient broker = Installation.client();
             broker.awaitReady(WAIT);
-            PageShell.Running prometheus = startPrometheus(server);
+            PageShell.Running prometheus = startPrometheus();
             try (prometheus) {
-                deployBean(server, broker);
+                deployBean(broker);
                 soon().untilAsserted(() -> assertThat(firing()).containsExactly("RepriseCertificateExpiring amqps"));
-                assertThat(advice(server)).contains("certificate-expiring", "Its certificate expires at");
+                assertThat(advice()).contains("certificate-expiring", "Its certificate expires at");
+
+                createCertificate(90);
+                runCli(LISTENERS.code("text", ":load"));
+                soon().untilAsserted(() -> assertThat(firing()).isEmpty());
+                assertThat(advice()).doesNotContain("certificate");
+
+                broker.sendToQueue("replayed", "order");
+                broker.startReplay("replayed", Map.of());
                 soon().untilAsserted(() -> {
                     broker.sendToQueue("booked", "order");
                     assertDashboardHasData();
                 });
-
-                renewCertificate(server);
-                soon().untilAsserted(() -> assertThat(firing()).isEmpty());
-                assertThat(advice(server)).doesNotContain("certificate");
 
                 database.stop();
                 soon().untilAsserted(() -> assertThat(firing()).contains("RepriseAlarm database-away"));
@@ -92,22 +92,16 @@ class PrometheusIT {
         return await().atMost(WAIT).pollInterval(Duration.ofSeconds(2)).ignoreExceptionsInstanceOf(IOException.class);
     }
 
-    private WildFlyServer createServer(EmbeddedMariaDb database) {
-        List<String> elytron = LISTENERS
+    /** The listener stays on the loopback address, and takes a free port. */
+    private void install(ShippedServer server, EmbeddedMariaDb database) throws IOException, InterruptedException {
+        TestSchema schema = new TestSchema(database.jdbcUrl(), database.user(), database.password());
+        new UnpackedArchive(folder).install(server, schema, "--production").assertSuccess();
+        server.addUser("prometheus", SCRAPER_PASSWORD, "reprise-monitor");
+        server.start("");
+        runCli(LISTENERS
                 .code("text", "key-store=reprise:add")
                 .replace("/etc/reprise", folder.toString())
-                .lines()
-                .filter(line -> line.startsWith("/subsystem=elytron"))
-                .toList();
-        return WildFlyServer.create(
-                ServerSettings.in(Path.of("target", "it", "prometheus"))
-                        .withJavaOptions(JavaProcess.serverOptions())
-                        .withDatabase(database)
-                        .withProperties(Listeners.onFreePort("amqps"))
-                        .withProperty("reprise.wire.sslContext", "reprise")
-                        .withUser(ADMIN)
-                        .withUser(SCRAPER),
-                elytron);
+                .replace("address:add(value=0.0.0.0)", "amqps.port:add(value=0)"));
     }
 
     private void createCertificate(int days) throws InterruptedException {
@@ -117,37 +111,35 @@ class PrometheusIT {
                         + " -storepass changeit -validity " + days);
     }
 
-    private void renewCertificate(WildFlyServer server) throws IOException, InterruptedException {
-        createCertificate(90);
-        Files.writeString(folder.resolve("renew.cli"), LISTENERS.code("text", ":load"));
+    private void runCli(String commands) throws IOException, InterruptedException {
+        Files.writeString(folder.resolve("commands.cli"), commands);
         new PageShell(folder)
                 .withJBossCli()
-                .run("jboss-cli.sh --connect --timeout=60000 --file=renew.cli --controller=127.0.0.1:"
-                        + server.managementPort());
+                .run("jboss-cli.sh --connect --timeout=60000 --file=commands.cli --controller=127.0.0.1:"
+                        + ShippedServer.MANAGEMENT_PORT);
     }
 
-    private static String advice(WildFlyServer server) {
-        return Api.at(server.httpUri(), ADMIN)
-                .get("SEMP/v2/monitor/msgVpns/default/advice?count=100")
-                .json()
-                .toString();
+    private static String advice() throws IOException, InterruptedException {
+        return Installation.get("SEMP/v2/monitor/msgVpns/default/advice?count=100")
+                .body();
     }
 
-    private static void deployBean(WildFlyServer server, RepriseClient broker) {
-        broker.createReplayLog("all", Map.of("maxSpoolUsage", 10));
-        List.of("booked", "shipped").forEach(queue -> broker.createQueue(queue, Map.of()));
-        server.management()
-                .deploy(ShrinkWrap.create(WebArchive.class, "shipping.war").addClass(ShippingBean.class));
+    private static void deployBean(RepriseClient broker) {
+        List.of("booked", "shipped", "replayed").forEach(queue -> broker.createQueue(queue, Map.of()));
+        try (ServerManagement management = ShippedServer.management()) {
+            management.deploy(
+                    ShrinkWrap.create(WebArchive.class, "shipping.war").addClass(ShippingBean.class));
+        }
     }
 
-    private PageShell.Running startPrometheus(WildFlyServer server) throws IOException {
+    private PageShell.Running startPrometheus() throws IOException {
         Files.copy(FILES.resolve("reprise-alerts.yml"), folder.resolve("reprise-alerts.yml"));
-        Files.writeString(folder.resolve("reprise.password"), SCRAPER.password());
+        Files.writeString(folder.resolve("reprise.password"), SCRAPER_PASSWORD);
         Files.writeString(
                 folder.resolve("prometheus.yml"),
                 MONITORING
                         .code("yaml", "scrape_configs")
-                        .replace("localhost:8080", server.httpUri().getAuthority()));
+                        .replace("localhost:8080", ShippedServer.HTTP_URI.getAuthority()));
         return new PageShell(folder)
                 .start("exec " + MONITORING.code("text", "--config.file").replace("127.0.0.1:9090", address));
     }

@@ -92,8 +92,7 @@ public final class Installation {
     }
 
     public void addUser() {
-        server.run(scripts, "add-user.sh", "-a", "-u", USER, "-p", PASSWORD, "-g", "reprise-admin,reprise-client")
-                .assertSuccess();
+        server.addUser(USER, PASSWORD, "reprise-admin,reprise-client");
     }
 
     /** Runs a script on the stopped server. */

@@ -194,6 +194,11 @@ public final class ShippedServer implements AutoCloseable {
         }
     }
 
+    /** @param roles separated by commas */
+    public void addUser(String name, String password, String roles) {
+        run(home, "add-user.sh", "-a", "-u", name, "-p", password, "-g", roles).assertSuccess();
+    }
+
     /** Runs one of the server's programs in a folder, and returns its exit status and output. */
     ProgramResult run(Path folder, String program, String... arguments) {
         return run(folder, Map.of(), program, arguments);
@@ -226,7 +231,7 @@ public final class ShippedServer implements AutoCloseable {
         }
     }
 
-    void start(String databasePassword, String... options) {
+    public void start(String databasePassword, String... options) {
         List<String> command = new ArrayList<>(List.of(
                 home.resolve("bin/standalone.sh").toString(),
                 "-c",

@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** The distribution, unpacked with its permissions, and its {@code reprise server} commands. */
-final class UnpackedArchive {
+public final class UnpackedArchive {
     private static final String NAME = "reprise-" + BuildInfo.current().version();
 
     private final Path folder;
 
-    UnpackedArchive(Path parent) throws IOException {
+    public UnpackedArchive(Path parent) throws IOException {
         folder = parent.resolve(NAME);
         try (FileSystem zip = FileSystems.newFileSystem(file(), Map.of("enablePosixFileAttributes", true));
                 Stream<Path> entries = Files.walk(zip.getPath(NAME))) {
@@ -39,7 +39,7 @@ final class UnpackedArchive {
         return folder;
     }
 
-    ProgramResult install(ShippedServer server, TestSchema schema, String... options) {
+    public ProgramResult install(ShippedServer server, TestSchema schema, String... options) {
         Map<String, String> variables = Map.of(
                 "REPRISE_DB_PASSWORD", schema.password(),
                 "REPRISE_USER", Installation.USER,
