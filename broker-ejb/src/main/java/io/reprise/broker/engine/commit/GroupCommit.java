@@ -5,7 +5,8 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Decides whether the {@link Committer} delays its next log entry (commit) briefly, so that the callers of the last one
  * can join it. Callers that work in a loop otherwise split into two groups that take turns, so that each waits for two
- * writes [docs/adr/0023-one-commit-at-a-time.md]. Only {@link #arrived} is thread-safe; the rest is for the committer.
+ * writes [docs/adr/0023-one-commit-at-a-time.md]. Joining them saves the fixed cost of one write, whatever the size of their
+ * messages, so a wait may last that long. Only {@link #arrived} is thread-safe; the rest is for the committer.
  */
 final class GroupCommit {
     static final long MAX_WAIT_NANOS = 10_000_000;
@@ -16,8 +17,8 @@ final class GroupCommit {
      */
     private static final long CALLER_NANOS = 30_000;
 
-    /** In a larger entry, the fixed cost of a write no longer matters. */
-    private static final int MAX_ENTRY_BYTES = 96 * 1024;
+    /** The time of a larger entry says little about the fixed cost of a write. */
+    private static final int SMALL_ENTRY_BYTES = 96 * 1024;
 
     /** Once most callers are back, a pause of this length ends the wait for the rest. */
     private static final long PAUSE_NANOS = 400_000;
@@ -27,6 +28,7 @@ final class GroupCommit {
     private final AtomicLong arrivals = new AtomicLong();
     private volatile long awaitedArrivals;
     private long averageWriteNanos;
+    private long fixedWriteNanos;
     private int backoffEntries;
     private int entriesToSkip;
     private int awaitedCallers;
@@ -40,12 +42,10 @@ final class GroupCommit {
 
     /** Records an entry that is on disk and whose callers have not been answered yet, and how many operations are queued behind it. */
     void written(int callers, int queued, int sizeBytes, long writeNanos) {
-        averageWriteNanos += (Math.min(writeNanos, MAX_WAIT_NANOS) - averageWriteNanos) / 8;
+        measure(sizeBytes, Math.min(writeNanos, MAX_WAIT_NANOS));
         if (entriesToSkip > 0) {
             entriesToSkip--;
-        } else if (callers > 0
-                && (callers + queued) * CALLER_NANOS <= averageWriteNanos
-                && sizeBytes <= MAX_ENTRY_BYTES) {
+        } else if (callers > 0 && (callers + queued) * CALLER_NANOS <= fixedWriteNanos) {
             long total = arrivals.get();
             arrivalsDuringWrite = Math.min(queued, total - seenArrivals);
             seenArrivals = total;
@@ -54,14 +54,24 @@ final class GroupCommit {
         }
     }
 
-    /** Returns how long to park before asking again; not positive if the wait is over. More than one write time would be a loss. */
+    /** The fixed cost is the average time of the small entries. A large one gives an upper bound. */
+    private void measure(int sizeBytes, long writeNanos) {
+        averageWriteNanos += (writeNanos - averageWriteNanos) / 8;
+        if (sizeBytes <= SMALL_ENTRY_BYTES || writeNanos < fixedWriteNanos) {
+            fixedWriteNanos += (writeNanos - fixedWriteNanos) / 8;
+        } else if (fixedWriteNanos == 0) {
+            fixedWriteNanos = writeNanos;
+        }
+    }
+
+    /** Returns how long to park before asking again; not positive if the wait is over. */
     long nanosToPark(long waitedNanos) {
         long total = arrivals.get();
         boolean paused = total == seenArrivals;
         seenArrivals = total;
         return total >= awaitedArrivals || (paused && mostHaveReturned())
                 ? 0
-                : Math.min(PAUSE_NANOS, averageWriteNanos - waitedNanos);
+                : Math.min(PAUSE_NANOS, fixedWriteNanos - waitedNanos);
     }
 
     /** Ends a wait. After one that did not pay, the following entries do not wait. */
@@ -70,7 +80,7 @@ final class GroupCommit {
             return;
         }
         boolean returned = mostHaveReturned() && arrivedInABurst(waitedNanos);
-        boolean timedOut = seenArrivals < awaitedArrivals && waitedNanos >= averageWriteNanos;
+        boolean timedOut = seenArrivals < awaitedArrivals && waitedNanos >= fixedWriteNanos;
         if (!timedOut && returned) {
             backoffEntries = backoffEntries * 3 / 4;
         } else {

@@ -31,14 +31,32 @@ class GroupCommitTest {
     }
 
     @Test
-    void doesNotWaitAfterBackgroundWorkManyCallersOrALargeCommit() {
+    void doesNotWaitAfterBackgroundWorkOrManyCallers() {
         assertThat(waitsAfter(0)).isFalse();
 
         group.written(90, 90, 2048, WRITE_NANOS);
         assertThat(waitsAfter(0)).isFalse();
+    }
 
-        group.written(2, 0, 200_000, WRITE_NANOS);
-        assertThat(waitsAfter(0)).isFalse();
+    @Test
+    void afterLargeCommitsItWaitsAsLongAsASmallOneTakes() {
+        for (int i = 0; i < 100; i++) {
+            group.written(2, 0, 400_000, 3 * WRITE_NANOS);
+        }
+
+        assertThat(waitsAfter(WRITE_NANOS * 9 / 10)).isTrue();
+        assertThat(waitsAfter(WRITE_NANOS)).isFalse();
+    }
+
+    @Test
+    void withoutSmallCommitsItWaitsAsLongAsTheFasterLargeOnesTake() {
+        GroupCommit fresh = new GroupCommit();
+        for (int i = 0; i < 100; i++) {
+            fresh.written(2, 0, 400_000, i % 2 == 0 ? 3 * WRITE_NANOS : WRITE_NANOS);
+        }
+
+        assertThat(fresh.nanosToPark(WRITE_NANOS * 9 / 10)).isPositive();
+        assertThat(fresh.nanosToPark(WRITE_NANOS * 11 / 10)).isNotPositive();
     }
 
     @Test
