@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public record Reclaimer(VpnCore core, AtomicLong durableTailFrom, Checkpointer checkpointer) implements BackgroundTask {
     private static final System.Logger LOG = SafeLogger.of(Reclaimer.class);
     private static final int BATCH = 1_000;
+    private static final int PAGE_HEAD_BYTES = 256 << 10;
     private static final int MAX_BATCHES_PER_RUN = 100;
 
     @Override
@@ -36,7 +37,8 @@ public record Reclaimer(VpnCore core, AtomicLong durableTailFrom, Checkpointer c
             }
             // A large trim is released no faster than its entries are deleted.
             boolean hasMore = unreferenced.size() == BATCH || releaseMore();
-            if (!hasMore && unreferenced.isEmpty()) {
+            // What steady traffic has freed meanwhile waits for the next run, or each message would cost a transaction.
+            if (!hasMore) {
                 return;
             }
         }
@@ -82,13 +84,18 @@ public record Reclaimer(VpnCore core, AtomicLong durableTailFrom, Checkpointer c
         List<UploadRef> uploads = new ArrayList<>();
         List<Long> withUploads = core.callOnCommitter(state ->
                 unreferenced.stream().filter(state.entries()::hasUploads).toList());
-        for (long commitNo : withUploads) {
-            for (LogEntry entry : core.store().readHeads(commitNo, commitNo)) {
+        while (!withUploads.isEmpty()) {
+            List<LogEntry> page = core.store().readHeads(withUploads, PAGE_HEAD_BYTES);
+            for (LogEntry entry : page) {
                 // The uploads of a damaged entry are left to the sweep after the next start.
                 if (EntryCodec.isIntact(entry.head())) {
                     collect(EntryCodec.decode(entry.head()), uploads);
                 }
             }
+            int read = page.isEmpty()
+                    ? withUploads.size()
+                    : withUploads.indexOf(page.get(page.size() - 1).commitNo()) + 1;
+            withUploads = withUploads.subList(read, withUploads.size());
         }
         if (!uploads.isEmpty()) {
             core.store().deleteUploads(uploads);

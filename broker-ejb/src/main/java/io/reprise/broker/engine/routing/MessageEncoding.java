@@ -8,7 +8,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
-import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -89,9 +89,7 @@ record MessageEncoding(
                     contentBytes + " B",
                     "at most " + Integer.MAX_VALUE / 2 + " B");
         }
-        ByteArrayOutputStream all = new ByteArrayOutputStream((int) contentBytes);
-        encoded.forEach(message -> all.writeBytes(message.content()));
-        UploadRef upload = new UploadRef(store.epoch(), store.upload(all.toByteArray()));
+        UploadRef upload = new UploadRef(store.epoch(), store.upload(joined(encoded, (int) contentBytes)));
         List<EncodedMessage> withUpload = new ArrayList<>(encoded.size());
         int offset = 0;
         for (EncodedMessage message : encoded) {
@@ -99,6 +97,15 @@ record MessageEncoding(
             offset += message.content().length;
         }
         return new MessageEncoding(withUpload, upload);
+    }
+
+    private static byte[] joined(List<EncodedMessage> encoded, int contentBytes) {
+        if (encoded.size() == 1) {
+            return encoded.get(0).content();
+        }
+        ByteBuffer all = ByteBuffer.allocate(contentBytes);
+        encoded.forEach(message -> all.put(message.content()));
+        return all.array();
     }
 
     private void checkEntry(VpnStore store) {

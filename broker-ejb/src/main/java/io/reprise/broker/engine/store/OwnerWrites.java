@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
@@ -25,6 +26,13 @@ final class OwnerWrites {
               EXISTS (SELECT 1 FROM vpn WHERE name = o.vpn AND origin_mark IS NULL),
               (SELECT origin_mark FROM vpn WHERE name = o.vpn AND origin_mark <> %s)
             FROM vpn_owner o WHERE o.vpn = ?""".formatted(Origins.MARK);
+
+    /** The checks of {@link #inTransaction}. The argument of LAST_INSERT_ID comes back with the count of rows. */
+    private static final String CONFIRM_UPLOAD = """
+            UPDATE vpn_owner SET touch = LAST_INSERT_ID(touch + 1)
+            WHERE vpn = ? AND epoch = ? AND touch >= ?
+              AND (SELECT COUNT(*) FROM log_entry WHERE vpn = ? AND commit_no = ? AND nonce = ?) = 1
+              AND (SELECT COUNT(*) FROM body_chunk WHERE vpn = ? AND epoch = ? AND upload = ?) = ?""";
 
     private static final long HEARTBEAT_WAIT_MILLIS = 500;
 
@@ -100,6 +108,40 @@ final class OwnerWrites {
             });
         } finally {
             galeraWrites.unlock();
+        }
+    }
+
+    /**
+     * Counts an upload of this epoch as a write, with one autocommit statement instead of a transaction.
+     *
+     * @return false on Galera, or if any check fails. Only a transaction can then tell why
+     */
+    boolean tryConfirmUpload(Connection connection, long upload, int chunks) throws SQLException {
+        if (status.isGalera()) {
+            return false;
+        }
+        EntryIdentity entry = lastEntry;
+        try (PreparedStatement update = connection.prepareStatement(CONFIRM_UPLOAD, Statement.RETURN_GENERATED_KEYS)) {
+            update.setString(1, vpn);
+            update.setLong(2, opening.epoch());
+            update.setLong(3, lastTouch.get());
+            update.setString(4, vpn);
+            update.setLong(5, entry.commitNo());
+            update.setLong(6, entry.nonce());
+            update.setString(7, vpn);
+            update.setLong(8, opening.epoch());
+            update.setLong(9, upload);
+            update.setInt(10, chunks);
+            if (update.executeUpdate() == 0) {
+                return false;
+            }
+            try (ResultSet touch = update.getGeneratedKeys()) {
+                if (!touch.next()) {
+                    return false;
+                }
+                lastTouch.accumulateAndGet(touch.getLong(1), Math::max);
+                return true;
+            }
         }
     }
 

@@ -5,9 +5,11 @@ import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.store.BodyChunk;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.hibernate.StatelessSession;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,9 @@ final class Uploads {
 
     /** Bounds the time for which a deletion locks the owner's row, and the size of a Galera write set. */
     private static final int CHUNKS_PER_DELETE = 16;
+
+    /** Most uploads have one chunk. With one fewer than the limit, the first transaction then shows that none is left. */
+    private static final int UPLOADS_PER_DELETE = CHUNKS_PER_DELETE - 1;
 
     private final SessionRunner sessions;
     private final String vpn;
@@ -63,17 +68,22 @@ final class Uploads {
     }
 
     private void store(long upload, byte[] content) {
-        int chunks = sessions.call(session -> {
-            int chunkNo = 0;
-            int from = 0;
-            do {
-                int to = Math.min(content.length, from + CHUNK_BYTES);
-                session.insert(new BodyChunk(vpn, epoch, upload, chunkNo++, Arrays.copyOfRange(content, from, to)));
-                from = to;
-            } while (from < content.length);
-            return chunkNo;
+        int chunks = Math.max(1, (content.length + CHUNK_BYTES - 1) / CHUNK_BYTES);
+        boolean confirmed = sessions.call(session -> {
+            for (int chunkNo = 0; chunkNo < chunks; chunkNo++) {
+                session.insert(
+                        new BodyChunk(vpn, epoch, upload, chunkNo, chunks == 1 ? content : chunk(content, chunkNo)));
+            }
+            return session.doReturningWork(connection -> writes.tryConfirmUpload(connection, upload, chunks));
         });
-        confirm(upload, chunks);
+        if (!confirmed) {
+            confirm(upload, chunks);
+        }
+    }
+
+    private static byte[] chunk(byte[] content, int chunkNo) {
+        int from = chunkNo * CHUNK_BYTES;
+        return Arrays.copyOfRange(content, from, Math.min(content.length, from + CHUNK_BYTES));
     }
 
     /** Makes the chunks part of what the committer verifies after a reconnect, before it writes an entry for them [LOG.md L9]. */
@@ -138,13 +148,12 @@ final class Uploads {
 
     void delete(List<UploadRef> uploads) {
         abandoned.addAll(uploads);
-        List<UploadRef> all = List.copyOf(abandoned);
-        for (UploadRef upload : all) {
-            if (abandoned.contains(upload)) {
-                delete(upload);
-                abandoned.remove(upload);
+        Map<Long, List<UploadRef>> byEpoch = abandoned.stream().collect(Collectors.groupingBy(UploadRef::epoch));
+        byEpoch.values().forEach(all -> {
+            for (int from = 0; from < all.size(); from += UPLOADS_PER_DELETE) {
+                deleteTogether(all.subList(from, Math.min(all.size(), from + UPLOADS_PER_DELETE)));
             }
-        }
+        });
     }
 
     int sweep(Set<UploadRef> referenced) {
@@ -168,20 +177,30 @@ final class Uploads {
                 .toList());
     }
 
-    private void delete(UploadRef upload) {
+    /** The uploads must be of one epoch. Another thread may have deleted some meanwhile. */
+    private void deleteTogether(List<UploadRef> uploads) {
+        List<Long> ids = uploads.stream()
+                .filter(abandoned::contains)
+                .map(UploadRef::upload)
+                .toList();
+        if (ids.isEmpty()) {
+            return;
+        }
         AtomicLong deleted = new AtomicLong();
         do {
-            writes.inTransaction(session -> deleted.set(deleteLastChunks(session, upload)));
+            writes.inTransaction(session ->
+                    deleted.set(deleteLastChunks(session, uploads.get(0).epoch(), ids)));
         } while (deleted.get() == CHUNKS_PER_DELETE);
+        uploads.forEach(abandoned::remove);
     }
 
-    private int deleteLastChunks(StatelessSession session, UploadRef upload) {
+    private int deleteLastChunks(StatelessSession session, long ofEpoch, List<Long> ids) {
         return session.createNativeMutationQuery(
-                        "DELETE FROM body_chunk WHERE vpn = :vpn AND epoch = :epoch AND upload = :upload"
-                                + " ORDER BY chunk_no DESC LIMIT " + CHUNKS_PER_DELETE)
+                        "DELETE FROM body_chunk WHERE vpn = :vpn AND epoch = :epoch AND upload IN (:ids)"
+                                + " ORDER BY upload DESC, chunk_no DESC LIMIT " + CHUNKS_PER_DELETE)
                 .setParameter("vpn", vpn)
-                .setParameter("epoch", upload.epoch())
-                .setParameter("upload", upload.upload())
+                .setParameter("epoch", ofEpoch)
+                .setParameterList("ids", ids)
                 .executeUpdate();
     }
 }

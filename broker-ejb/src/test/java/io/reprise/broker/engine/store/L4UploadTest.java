@@ -4,14 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.log.UploadRef;
+import io.reprise.broker.it.process.FaultyProxy;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that large bodies are uploaded in advance, can be read in parts, and are deleted when no commit refers to them
@@ -105,6 +111,59 @@ class L4UploadTest {
 
         assertThat(store.uploadLength(failing)).isZero();
         assertThat(store.uploadLength(stored)).isEqualTo(10);
+    }
+
+    @Test
+    void deletesManyUploadsInFewTransactions() {
+        List<UploadRef> uploads = new ArrayList<>(List.of(upload(new byte[17 * MIB])));
+        store.close();
+        store = TestDatabase.shared().openVpn(vpn, "node");
+        IntStream.range(0, 30).forEach(i -> uploads.add(upload(new byte[10])));
+        UploadRef kept = uploads.remove(1);
+        long before = transactions();
+
+        store.deleteUploads(uploads);
+
+        assertThat(transactions() - before).isEqualTo(4);
+        assertThat(TestDatabase.queryLongs("SELECT upload FROM body_chunk WHERE vpn = '" + vpn + "'"))
+                .containsExactly(kept.upload());
+        assertThat(store.uploadLength(kept)).isEqualTo(10);
+    }
+
+    @Test
+    void anUploadOfOneChunkTakesFewRoundTrips() throws IOException {
+        store.close();
+        try (FaultyProxy proxy = new FaultyProxy(MariaDbServer.shared().port(), TestDatabase.MARKER);
+                Database database = TestDatabase.connect(proxy.port());
+                VpnStore uploader = database.openVpn(vpn, "node")) {
+            long unused = uploader.upload(new byte[10]);
+            long before = proxy.roundTrips();
+
+            long upload = uploader.upload(new byte[10]);
+
+            assertThat(proxy.roundTrips() - before).isLessThanOrEqualTo(4);
+            assertThat(uploader.uploadLength(new UploadRef(uploader.epoch(), upload)))
+                    .isEqualTo(10);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE vpn_owner SET touch = 0",
+                "UPDATE vpn_owner SET epoch = epoch + 1",
+                "DELETE FROM log_entry"
+            })
+    void anUploadFailsAfterATakeoverOrALostWrite(String change) {
+        upload(new byte[10]);
+        TestDatabase.execute(change + " WHERE vpn = '" + vpn + "'");
+
+        assertThatThrownBy(() -> upload(new byte[10])).isInstanceOf(StoreUnavailableException.class);
+    }
+
+    private long transactions() {
+        return TestDatabase.queryLongs("SELECT touch FROM vpn_owner WHERE vpn = '" + vpn + "'")
+                .get(0);
     }
 
     @Test
