@@ -1,7 +1,6 @@
 package io.reprise.broker.engine.commit;
 
 import io.reprise.broker.engine.deliver.VpnDispatch;
-import io.reprise.broker.engine.deliver.read.LoadedEntry;
 import io.reprise.broker.engine.deliver.read.MessageReader;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.live.LiveFeed;
@@ -419,7 +418,7 @@ final class Committer implements Runnable {
             assert logQuota.isWithinQuota() : "replay log holds " + state.log().sizeBytes() + " B";
             byte[] body = entry.body();
             if (body != null && !head.messages().isEmpty()) {
-                reader.committed(entry.commitNo(), new LoadedEntry(head.messages(), body));
+                reader.committed(entry.commitNo(), head.messages(), body, draft.uploaded());
             }
             dispatch.committed(head, state);
             live.committed(head, body == null ? NO_BODY : body);

@@ -75,6 +75,7 @@ public final class Draft {
     private final List<Included> included = new ArrayList<>();
     private final List<EngineDelivery> markedDeliveries = new ArrayList<>();
     private final List<byte[]> contents = new ArrayList<>();
+    private final Map<BodyLocation, byte[]> uploaded = new HashMap<>();
     private int bodyBytes;
     private @Nullable CommitOutcome failure;
     private long nextMsgId;
@@ -321,6 +322,15 @@ public final class Draft {
         contents.add(content);
         bodyBytes += content.length;
         return location;
+    }
+
+    /** Keeps the content of a message that was uploaded, so that its consumers need not read it back. */
+    public void keepUploaded(BodyLocation location, byte[] content) {
+        uploaded.put(location, content);
+    }
+
+    Map<BodyLocation, byte[]> uploaded() {
+        return uploaded;
     }
 
     /** Assigns the next id to a message, and adds it to the entry and to its endpoints. */

@@ -201,7 +201,11 @@ final class PublishAcceptor {
 
     /** Builds an accepted message's metadata, without an id, and appends its body to the commit being built. */
     MessageSlot buildSlot(RoutingDecision.Accepted accepted, Draft draft) {
-        return buildSlot(accepted, draft, draft::appendContent);
+        MessageSlot slot = buildSlot(accepted, draft, draft::appendContent);
+        if (slot.body().upload() != null && !slot.placements().isEmpty()) {
+            draft.keepUploaded(slot.body(), accepted.message().content());
+        }
+        return slot;
     }
 
     /** Stores a message's content, given with its checksum, and returns its location. */

@@ -71,6 +71,19 @@ class StorageWorkTest {
     }
 
     @ParameterizedTest
+    @ValueSource(ints = {1, 10})
+    void aConsumerThatKeepsUpDoesNotReadLargeBodiesBack(int perTransaction) {
+        String text = KIB.repeat(1_000 / perTransaction);
+        fill(perTransaction, 1, perTransaction, text);
+        broker.script.bytesRead.set(0);
+
+        assertThat(broker.drain(broker.consume("sparse")))
+                .hasSize(perTransaction)
+                .containsOnly(text);
+        assertThat(broker.script.bytesRead.get()).isZero();
+    }
+
+    @ParameterizedTest
     @ValueSource(ints = {1, 100})
     void aDenseBacklogIsReadInLargeSteps(int perTransaction) {
         fill(600, 1, perTransaction, KIB);

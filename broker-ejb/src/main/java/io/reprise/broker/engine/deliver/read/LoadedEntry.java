@@ -1,7 +1,9 @@
 package io.reprise.broker.engine.deliver.read;
 
+import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.MessageSlot;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +14,8 @@ public final class LoadedEntry {
     private final List<MessageSlot> messages;
     private final byte @Nullable [] body;
     private final int bodyBytes;
+    private final Map<BodyLocation, byte[]> uploaded;
+    private final int uploadedBytes;
     private final AtomicLong reads = new AtomicLong();
 
     /** The messages must be in id order, and the body must not be changed afterwards. */
@@ -20,9 +24,28 @@ public final class LoadedEntry {
     }
 
     LoadedEntry(List<MessageSlot> messages, byte @Nullable [] body, int bodyBytes) {
+        this(messages, body, bodyBytes, Map.of());
+    }
+
+    /** @param uploaded the content of those messages that are stored in separate rows, as far as it is at hand */
+    LoadedEntry(List<MessageSlot> messages, byte @Nullable [] body, int bodyBytes, Map<BodyLocation, byte[]> uploaded) {
         this.messages = messages;
         this.body = body;
         this.bodyBytes = bodyBytes;
+        this.uploaded = uploaded;
+        this.uploadedBytes = (int) sizeBytes(uploaded);
+    }
+
+    static long sizeBytes(Map<BodyLocation, byte[]> uploaded) {
+        long bytes = 0;
+        for (byte[] content : uploaded.values()) {
+            bytes += content.length + SLOT_WEIGHT_BYTES;
+        }
+        return bytes;
+    }
+
+    byte @Nullable [] uploaded(BodyLocation location) {
+        return uploaded.get(location);
     }
 
     List<MessageSlot> messages() {
@@ -72,6 +95,6 @@ public final class LoadedEntry {
 
     /** Estimates the entry's heap usage. */
     public int weightBytes() {
-        return (body == null ? 0 : bodyBytes) + messages.size() * SLOT_WEIGHT_BYTES + SLOT_WEIGHT_BYTES;
+        return (body == null ? 0 : bodyBytes) + uploadedBytes + messages.size() * SLOT_WEIGHT_BYTES + SLOT_WEIGHT_BYTES;
     }
 }

@@ -18,6 +18,7 @@ import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.store.LogEntry;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,9 +109,14 @@ public final class MessageReader {
                 : new StoredContent(slot, content(body, slot));
     }
 
-    /** Caches an entry that was just committed, because its messages are about to be read. */
-    public void committed(long commitNo, LoadedEntry entry) {
-        cache.put(commitNo, entry);
+    /**
+     * Caches an entry that was just committed, because its messages are about to be read.
+     *
+     * @param uploaded the content of its messages that are stored in separate rows. It is cached too, unless it would displace much else
+     */
+    public void committed(long commitNo, List<MessageSlot> messages, byte[] body, Map<BodyLocation, byte[]> uploaded) {
+        boolean keeps = !uploaded.isEmpty() && LoadedEntry.sizeBytes(uploaded) <= cache.maxReadAheadBytes();
+        cache.put(commitNo, new LoadedEntry(messages, body, body.length, keeps ? uploaded : Map.of()));
     }
 
     /** Drops entries that nothing needs. Left to fill the cache, they would be copied by the garbage collector and lengthen its pauses. */
@@ -157,7 +163,8 @@ public final class MessageReader {
             return root == null ? null : new StoredContent(slot, root.content());
         }
         if (slot.body().upload() != null) {
-            return readUploaded(commitNo, slot);
+            byte[] kept = entry.uploaded(slot.body());
+            return kept == null ? readUploaded(commitNo, slot) : new StoredContent(slot, kept);
         }
         byte[] body = entry.body();
         byte[] content = body == null ? readRange(commitNo, entry, slot.body()) : content(body, slot);
