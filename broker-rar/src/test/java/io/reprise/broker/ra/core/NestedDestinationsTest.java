@@ -7,6 +7,7 @@ import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.ra.jms.RepriseQueue;
+import io.reprise.broker.ra.jms.message.NestedTemporaries;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
@@ -27,11 +28,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.apache.activemq.artemis.core.message.impl.CoreMessage;
 import org.apache.activemq.artemis.jms.client.ActiveMQDestination;
 import org.apache.activemq.artemis.jms.client.ActiveMQQueue;
+import org.apache.activemq.artemis.reader.MessageUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -103,8 +107,19 @@ final class NestedDestinationsTest extends CoreFixture {
 
             assertThat(List.of(text(replies), text(replies))).containsExactly("accepted", "done");
             assertThat(Collections.list((java.util.Enumeration<?>) second.getPropertyNames()))
-                    .noneMatch(name -> name.toString().contains("TEMPORARY"));
+                    .noneMatch(name -> name.toString().contains("Temporary"));
         }
+    }
+
+    /** A node of release 1.5 sends them as properties. Artemis's client refuses to copy one that it lists, because a UUID has hyphens. */
+    @Test
+    void artemissClientListsNoEntryOfANestedDestination() {
+        CoreMessage received = new CoreMessage(1, 256);
+        NestedTemporaries nested = NestedTemporaries.find(UUID.randomUUID().toString(), address -> TopicName.of("t"));
+        nested.entries().forEach(received::putStringProperty);
+
+        assertThat(received.getPropertyNames()).hasSize(1);
+        assertThat(MessageUtil.getPropertyNames(received)).containsExactly("JMSXDeliveryCount");
     }
 
     @Test

@@ -19,7 +19,9 @@ public record NestedTemporaries(Map<String, String> entries) {
     public static final NestedTemporaries NONE = new NestedTemporaries(Map.of());
     public static final int MAX_DESTINATIONS = 100;
 
-    private static final String PREFIX = "_REPRISE_TEMPORARY_";
+    /** A node of release 1.5 passes the entries on as properties. Artemis's client lists none that begins with {@code JMS}. */
+    private static final String PREFIX = "JMSRepriseTemporary";
+
     private static final Pattern ADDRESS =
             Pattern.compile("(?:jms\\.temp(?:queue|topic)\\.)?(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})");
 
