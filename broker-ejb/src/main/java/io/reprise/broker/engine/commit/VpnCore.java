@@ -122,7 +122,8 @@ public final class VpnCore {
                 state.sessions()::exists,
                 store.status()::mayPresent,
                 maxFailurePause,
-                sends));
+                sends,
+                directory::matchesSelector));
         directory.all().forEach(endpoint -> dispatch.load(endpoint, state.endpoint(endpoint.id()), state));
         this.overflow = new OverflowControl(dispatch);
         this.room = new Room(

@@ -1,9 +1,12 @@
 package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.deliver.read.MessageReader;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.model.message.Message;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -23,6 +26,7 @@ import java.util.function.Predicate;
  * @param mayPresent false, which stops deliveries, while another broker could have taken the VPN over [LOG.md L10]
  * @param maxFailurePause the limit of {@link FailurePauses}
  * @param sends the non-persistent sends for which a receive may have to wait
+ * @param endpointSelectors tells whether an endpoint's own selector admits a new message
  */
 public record DispatchContext(
         String vpn,
@@ -37,4 +41,5 @@ public record DispatchContext(
         Predicate<String> hasSessionRecord,
         BooleanSupplier mayPresent,
         Duration maxFailurePause,
-        UnappliedSends sends) {}
+        UnappliedSends sends,
+        BiPredicate<EndpointConfig, Message> endpointSelectors) {}

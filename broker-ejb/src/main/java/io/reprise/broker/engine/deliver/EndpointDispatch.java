@@ -48,7 +48,6 @@ public final class EndpointDispatch {
     private final RemovalReservations reservations;
     private final RemoteReturns remoteReturns;
     private final RecentFailures failures = new RecentFailures();
-    private final SendHold sendHold = new SendHold();
     private final BacklogTrend trend = new BacklogTrend();
     private final BacklogSetbacks setbacks = new BacklogSetbacks();
     private volatile boolean receivesDeadLetters;
@@ -111,10 +110,6 @@ public final class EndpointDispatch {
 
     public RecentFailures failures() {
         return failures;
-    }
-
-    public SendHold sendHold() {
-        return sendHold;
     }
 
     public RemovalReservations reservations() {

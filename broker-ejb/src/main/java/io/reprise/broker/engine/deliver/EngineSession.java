@@ -23,6 +23,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.spi.consumer.Receive;
 import io.reprise.broker.model.spi.consumer.RedoBatch;
 import io.reprise.broker.model.work.HandOff;
@@ -70,6 +71,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     private volatile @Nullable EngineConnection connection;
 
     // Used only by the receiving thread.
+    private final PollLoop pollLoop = new PollLoop();
     private final UrgentWaits urgentWaits = new UrgentWaits();
     private boolean hasTaken;
 
@@ -154,11 +156,12 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
             return takeUntil(deadlineNanos, timedOut, () -> takeNow(timedOut));
         }
         if (context().sends().isEmpty()) {
-            return takeUntil(deadlineNanos, timedOut, () -> takeApplied(timedOut));
+            return pollLoop.took(startNanos, takeUntil(deadlineNanos, timedOut, () -> takeApplied(timedOut)));
         }
         TakeAfterSends receive = new TakeAfterSends(this, startNanos, () -> takeApplied(timedOut));
         Delivery taken = takeUntil(deadlineNanos, timedOut, receive::inOrder);
-        return taken != null || Thread.currentThread().isInterrupted() ? taken : receive.afterWaiting();
+        boolean isOver = taken != null || Thread.currentThread().isInterrupted();
+        return pollLoop.took(startNanos, isOver ? taken : receive.afterWaiting(pollLoop));
     }
 
     private @Nullable Delivery takeUntil(
@@ -201,18 +204,20 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
 
     @Override
     public @Nullable EngineDelivery takeNow(BooleanSupplier timedOut) {
-        if (context().sends().isEmpty()) {
-            return takeApplied(timedOut);
-        }
         OptionalLong start = Receive.startOf(timedOut);
+        EngineDelivery taken = takeNow(start, timedOut);
+        return start.isPresent() ? pollLoop.took(start.getAsLong(), taken) : taken;
+    }
+
+    private @Nullable EngineDelivery takeNow(OptionalLong start, BooleanSupplier timedOut) {
         // A new consumer also begins after earlier sends.
-        if (start.isEmpty() && hasTaken && !beanCommit.isLinkedClient()) {
+        if (context().sends().isEmpty() || (start.isEmpty() && hasTaken && !beanCommit.isLinkedClient())) {
             return takeApplied(timedOut);
         }
         TakeAfterSends receive =
                 new TakeAfterSends(this, start.orElseGet(System::nanoTime), () -> takeApplied(timedOut));
         EngineDelivery taken = receive.inOrder();
-        return taken == null && start.isPresent() ? receive.afterWaiting() : taken;
+        return taken == null && start.isPresent() ? receive.afterWaiting(pollLoop) : taken;
     }
 
     private @Nullable EngineDelivery takeApplied(BooleanSupplier timedOut) {

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.log.KeyDigest;
 import io.reprise.broker.engine.log.MessageKeys;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.consumer.PollLoop;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -43,22 +44,19 @@ record TakeAfterSends(EngineSession session, long startNanos, Supplier<@Nullable
 
     /** Call it after a take has found no message. */
     @Nullable
-    EngineDelivery afterWaiting() {
+    EngineDelivery afterWaiting(PollLoop loop) {
         if (session.isEnded()) {
             return null;
         }
         long endpointId = session.dispatch().config().id();
-        Runnable holdSenders = session.context()
+        session.context()
                 .sends()
-                .awaitBefore(
+                .awaitForReceive(
                         startNanos,
                         send -> send.goesTo(endpointId) && isWanted(send.message()),
-                        session.dispatch().sendHold());
-        EngineDelivery taken = inOrder();
-        if (taken != null) {
-            holdSenders.run();
-        }
-        return taken;
+                        loop,
+                        session.isRemote() ? session.flow().clientName() : "");
+        return inOrder();
     }
 
     private List<Send> earlierSends() {
@@ -96,6 +94,7 @@ record TakeAfterSends(EngineSession session, long startNanos, Supplier<@Nullable
     private boolean isWanted(Message sent) {
         SelectorScan scan = session.flow().scan();
         return sent.deliveryTimeMillis() <= session.context().clock().millis()
+                && session.context().endpointSelectors().test(session.dispatch().config(), sent)
                 && (scan == null || scan.selector().matches(sent, 1));
     }
 }

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.deliver;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.spi.ReadStart;
+import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.work.Uninterruptibly;
 import java.time.Duration;
@@ -23,7 +24,7 @@ import java.util.function.Predicate;
 public final class UnappliedSends {
     private final Queue<Send> sends = new ConcurrentLinkedQueue<>();
     private final AtomicInteger prioritized = new AtomicInteger();
-    private final SendHold topicHold = new SendHold();
+    private final SendHold<Send> hold = new SendHold<>(System::nanoTime);
     private final long readWaitNanos;
     private final long statisticsWaitNanos;
     private final LongSupplier stalledNanos;
@@ -38,15 +39,36 @@ public final class UnappliedSends {
     /** One send, from before it is queued until it has been applied or has failed. */
     public final class Send {
         private final Message message;
+        private final String clientName;
         private final long submittedNanos = System.nanoTime();
         private final long senderThreadId = Thread.currentThread().getId();
         private final CompletableFuture<Boolean> finished = new CompletableFuture<>();
         private volatile long[] endpointIds;
         private volatile long answeredNanos = submittedNanos;
 
-        private Send(Message message, long[] endpointIds) {
+        /** The loops that need not wait for it, because they keep its sender from being answered. */
+        private volatile List<PollLoop> holders = List.of();
+
+        private Send(Message message, String clientName, long[] endpointIds) {
             this.message = message;
+            this.clientName = clientName;
             this.endpointIds = endpointIds;
+        }
+
+        /** If so, answer its sender only after {@link #released}. */
+        public boolean isHeld() {
+            return !holders.isEmpty();
+        }
+
+        /** Call it once a held send has been admitted. The result completes on a thread that must not block. */
+        public CompletableFuture<Boolean> released() {
+            CompletableFuture<Boolean> due = finished.copy();
+            hold.afterLongestDelay(() -> {
+                answeredNanos = System.nanoTime();
+                holders = List.of();
+                due.complete(true);
+            });
+            return due;
         }
 
         /** Replaces the forecast of a send that had to wait for the committer. Call it before the sender is answered. */
@@ -70,6 +92,10 @@ public final class UnappliedSends {
 
         boolean isOfCallingThread() {
             return senderThreadId == Thread.currentThread().getId();
+        }
+
+        private boolean isOn(Predicate<TopicName> topics) {
+            return !message.topic().isQueueTopic() && topics.test(message.topic());
         }
 
         boolean goesTo(long endpointId) {
@@ -97,8 +123,9 @@ public final class UnappliedSends {
     }
 
     /** Registers a send that is about to be queued, with the endpoints to which it is expected to go. */
-    public Send add(Message message, long[] endpointIds) {
-        Send send = new Send(message, endpointIds);
+    public Send add(Message message, String clientName, long[] endpointIds) {
+        Send send = new Send(message, clientName, endpointIds);
+        send.holders = hold.holders(send);
         if (message.priority() != Message.DEFAULT_PRIORITY) {
             prioritized.incrementAndGet();
         }
@@ -131,29 +158,36 @@ public final class UnappliedSends {
         await(ReadStart.nanos(), send -> true, readWaitNanos);
     }
 
-    /** Waits before a read of snapshots or recent messages. Returns like {@link #awaitBefore}. */
-    public Runnable awaitTopics(long startNanos, Predicate<TopicName> topics) {
-        return awaitBefore(
-                startNanos,
-                send -> !send.message.topic().isQueueTopic() && topics.test(send.message.topic()),
-                topicHold);
+    /** Waits before a read of snapshots or recent messages. */
+    public void awaitTopics(long startNanos, Predicate<TopicName> topics) {
+        await(startNanos, send -> send.isOn(topics), readWaitNanos);
     }
 
-    /** Returns the hold that the polls of live subscribers put on sends to topics. */
-    public SendHold topicHold() {
-        return topicHold;
+    /** Waits before a live subscriber's receive looks again. */
+    public void awaitTopics(long startNanos, Predicate<TopicName> topics, PollLoop loop, String clientName) {
+        awaitForReceive(startNanos, send -> send.isOn(topics), loop, clientName);
     }
 
-    /** Waits for the matching sends that began before a moment. A receive runs the result if it then finds a message; see {@link SendHold}. */
-    Runnable awaitBefore(long startNanos, Predicate<Send> filter, SendHold hold) {
-        List<Send> earlier = before(startNanos, filter);
-        earlier.forEach(Send::await);
-        if (earlier.isEmpty()
-                || sends.stream().noneMatch(send -> send.submittedNanos - startNanos > 0 && filter.test(send))) {
-            return () -> {};
+    /**
+     * Waits before a receive looks again.
+     *
+     * @param filter also runs on senders' threads
+     * @param clientName the receiver's, if its sends can return before the broker has answered them; otherwise empty. A hold cannot stop
+     *     those, so the receiver must wait for them. They are held only if they go on while it waits
+     */
+    void awaitForReceive(long startNanos, Predicate<Send> filter, PollLoop loop, String clientName) {
+        List<Send> earlier = before(startNanos, send -> !send.holders.contains(loop) && filter.test(send));
+        if (earlier.isEmpty()) {
+            return;
         }
+        earlier.forEach(Send::await);
+        Predicate<Send> isOwn = send -> !clientName.isEmpty() && send.clientName.equals(clientName);
+        boolean holdsOwn = !clientName.isEmpty()
+                && sends.stream()
+                        .anyMatch(
+                                send -> send.submittedNanos - startNanos > 0 && isOwn.test(send) && filter.test(send));
         long latencyNanos = System.nanoTime() - earlier.get(0).submittedNanos;
-        return () -> hold.begin(System.nanoTime(), latencyNanos);
+        loop.waited(hold.of(loop, holdsOwn ? filter : isOwn.negate().and(filter), latencyNanos));
     }
 
     public void awaitForStatistics() {

@@ -34,6 +34,7 @@ import io.reprise.broker.model.spi.BodyUpload;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
+import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.spi.memory.MessageMemory;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
@@ -403,14 +404,12 @@ public final class EngineVpn implements VpnSpi {
     }
 
     @Override
-    public Runnable awaitSends(TopicFilter topics, long startNanos) {
+    public void awaitSends(TopicFilter topics, long startNanos, PollLoop loop) {
         VpnEpoch epoch = scope.vpn().epochOrNull();
-        if (epoch == null) {
-            return () -> {};
+        if (epoch != null) {
+            epoch.core().sends().awaitTopics(startNanos, topics::matches, loop, client.name());
+            epoch.live().catchUp();
         }
-        Runnable holdSenders = epoch.core().sends().awaitTopics(startNanos, topics::matches);
-        epoch.live().catchUp();
-        return holdSenders;
     }
 
     @Override

@@ -3,15 +3,12 @@ package io.reprise.broker.engine.routing;
 import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.deliver.EndpointDispatch;
-import io.reprise.broker.engine.deliver.SendHold;
 import io.reprise.broker.engine.deliver.UnappliedSends;
 import io.reprise.broker.engine.live.LiveStore;
 import io.reprise.broker.engine.redelivery.RollbackDelays;
 import io.reprise.broker.engine.slot.SlotLeases;
 import io.reprise.broker.engine.slot.SlotRecovery;
 import io.reprise.broker.engine.state.VpnState;
-import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitTicket;
@@ -25,7 +22,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Queues publishes and XA steps for the VPN's commit thread, while this server owns the VPN. Thread-safe. */
 public final class Publishing {
@@ -94,33 +90,19 @@ public final class Publishing {
             undecided.remove(work.messages());
             forecast.release(claim);
         };
-        UnappliedSends.Send send =
-                unit.isAnsweredAtAdmission() && !work.messages().isEmpty()
-                        ? registerUnlessHeld(work.messages().get(0).message(), claim.endpointIds())
-                        : null;
+        UnappliedSends.Send send = unit.isAnsweredAtAdmission()
+                        && !work.messages().isEmpty()
+                ? core.sends()
+                        .add(work.messages().get(0).message(), work.recorder().clientName(), claim.endpointIds())
+                : null;
         UnitOperation operation = new UnitOperation(work, unit, send, onDecided, acceptor, core.timeoutMillis());
         OptionalLong version = claim.admissibleAtVersion();
-        if (send != null && version.isPresent() && core.intake().offerAnswered(operation, version.getAsLong())) {
+        if (version.isPresent() && core.intake().offerAnswered(operation, version.getAsLong())) {
             work.settled(ADMITTED);
-            return PendingOutcome.of(ADMITTED);
+            return HeldAnswer.ifHeld(PendingOutcome.of(ADMITTED), send);
         }
         offer.accept(operation);
-        return operation;
-    }
-
-    /** Returns null if the sender must wait for the commit; see {@link SendHold}. */
-    private UnappliedSends.@Nullable Send registerUnlessHeld(Message message, long[] endpointIds) {
-        long nowNanos = System.nanoTime();
-        if (core.sends().topicHold().isOn(nowNanos) && !message.topic().isQueueTopic()) {
-            return null;
-        }
-        for (long id : endpointIds) {
-            EndpointDispatch dispatch = core.dispatch().endpoint(id);
-            if (dispatch != null && dispatch.sendHold().isOn(nowNanos)) {
-                return null;
-            }
-        }
-        return core.sends().add(message, endpointIds);
+        return HeldAnswer.ifHeld(operation, send);
     }
 
     PendingOutcome importAll(

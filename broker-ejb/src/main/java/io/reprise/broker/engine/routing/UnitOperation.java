@@ -35,7 +35,7 @@ final class UnitOperation extends Operation {
     private int admittedMessages;
 
     /**
-     * @param send null unless the unit is a non-persistent send that is answered before it is stored
+     * @param send null unless the unit is a non-persistent send
      * @param onDecided runs once, when the unit has been applied or has failed
      */
     UnitOperation(
@@ -51,8 +51,7 @@ final class UnitOperation extends Operation {
         this.work = work;
         this.onDecided = onDecided;
         this.send = send;
-        this.answeredAtAdmission =
-                send != null || (unit.isAnsweredAtAdmission() && work.messages().isEmpty());
+        this.answeredAtAdmission = unit.isAnsweredAtAdmission();
         this.deferrable = unit.isUnawaited()
                 && work.messages().isEmpty()
                 && work.acknowledgements().stream().noneMatch(EngineDelivery::holdsBackOthers);

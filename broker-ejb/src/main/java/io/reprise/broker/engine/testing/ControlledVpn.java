@@ -17,6 +17,7 @@ import io.reprise.broker.model.spi.BodyStoreSpi;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
+import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -205,8 +206,8 @@ record ControlledVpn(VpnSpi vpn, CallScope scope, ControlledClock clock, Faults 
     }
 
     @Override
-    public Runnable awaitSends(TopicFilter topics, long startNanos) {
-        return vpn.awaitSends(topics, startNanos);
+    public void awaitSends(TopicFilter topics, long startNanos, PollLoop loop) {
+        vpn.awaitSends(topics, startNanos, loop);
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
@@ -64,6 +65,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -306,8 +308,7 @@ class SendVisibilityTest {
 
             whileSending(api, message(), () -> {
                 for (int loop = 0; loop < 3; loop++) {
-                    IntStream.range(0, SENT)
-                            .forEach(i -> sendPerhapsHeld(api, message().text("own")));
+                    send(api, SENT, message().text("own"));
                     List<String> received = Stream.generate(
                                     () -> timed ? session.receive(Duration.ofNanos(1)) : session.receiveNow())
                             .takeWhile(Objects::nonNull)
@@ -343,6 +344,75 @@ class SendVisibilityTest {
         onOtherNode(test);
     }
 
+    /** Each send begins while the consumer works on the message before, so none begins while a poll waits. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLoopOfPollsEndsBesideASenderThatIsSlowerThanTheDisk(boolean timed) {
+        Consumer<Broker> test = api -> {
+            DeliverySession session = consume(api);
+            CompletableFuture<Void> sent = CompletableFuture.completedFuture(null);
+            send(api, 1, message());
+            int received = 0;
+            while (received < 500 && (timed ? session.receive(Duration.ofNanos(1)) : session.receiveNow()) != null) {
+                received++;
+                sent = sent.thenRunAsync(() -> send(api, 1, message()));
+                LockSupport.parkNanos(SLOW_DISK.toNanos() / 2);
+            }
+            sent.join();
+
+            assertThat(received).isLessThan(500);
+        };
+        onOneServer(test);
+        onOtherNode(test);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHeldSendReturnsWhileTheDatabaseHangs(boolean timed) {
+        BiConsumer<Broker, InMemoryVpnStore> test = (api, store) -> {
+            DeliverySession session = consume(api);
+            for (int i = 0; i < 2; i++) {
+                send(api, 1, message());
+                assertThat(timed ? session.receive(Duration.ofNanos(1)) : session.receiveNow())
+                        .isNotNull();
+            }
+
+            store.beginOutage();
+            try {
+                assertThat(CompletableFuture.runAsync(() -> send(api, SENT, message())))
+                        .succeedsWithin(TestVpn.SOON);
+            } finally {
+                store.endOutage();
+            }
+
+            assertThat(count(session::receiveNow)).isEqualTo(SENT);
+        };
+        onOneServer(test);
+        onOtherNode(test);
+    }
+
+    @Test
+    void aPollDoesNotWaitForAMessageThatItsEndpointsSelectorRejects() {
+        onOneServer((api, store) -> {
+            EndpointSettings selective = EndpointSettings.standard(EndpointKind.TOPIC_ENDPOINT)
+                    .with(EndpointAttributes.SELECTOR, "stop = true");
+            administration(api).createEndpoint(EndpointKind.TOPIC_ENDPOINT, "control", selective, TOPIC);
+            DeliverySession session = vpn(api).bind(new BindRequest(EndpointKind.TOPIC_ENDPOINT, "control", "test"))
+                    .openSession();
+            CountDownLatch written = new CountDownLatch(1);
+            store.onAppend(entry -> Latches.await(written));
+            try {
+                send(api, 1, message());
+
+                assertThat(CompletableFuture.supplyAsync(() -> session.receiveNow() == null))
+                        .succeedsWithin(TestVpn.SOON.dividedBy(2))
+                        .isEqualTo(true);
+            } finally {
+                written.countDown();
+            }
+        });
+    }
+
     @Test
     void eachPollOfALoopSeesAnotherThreadsSendOnceThatHasStopped() {
         Consumer<Broker> test = api -> {
@@ -368,7 +438,7 @@ class SendVisibilityTest {
         CompletableFuture<Integer> sent = CompletableFuture.supplyAsync(() -> {
             int count = 0;
             for (; count < STEADY_SENDS && !done.get(); count++) {
-                sendPerhapsHeld(api, message);
+                send(api, 1, message);
                 afterEach.accept(count);
                 begun.countDown();
                 LockSupport.parkNanos(SLOW_DISK.toNanos() / 4);
@@ -530,6 +600,10 @@ class SendVisibilityTest {
     }
 
     private static void onOneServer(Consumer<Broker> test) {
+        onOneServer((api, store) -> test.accept(api));
+    }
+
+    private static void onOneServer(BiConsumer<Broker, InMemoryVpnStore> test) {
         try (InMemoryBroker broker =
                 InMemoryBroker.start(InstantSource.system(), settings -> settings.withSendWait(NO_LIMIT))) {
             run(test, broker.api(), broker.store(Broker.DEFAULT_VPN));
@@ -537,16 +611,20 @@ class SendVisibilityTest {
     }
 
     private static void onOtherNode(Consumer<Broker> test) {
+        onOtherNode((api, store) -> test.accept(api));
+    }
+
+    private static void onOtherNode(BiConsumer<Broker, InMemoryVpnStore> test) {
         try (InMemoryCluster cluster = InMemoryCluster.start(2, settings -> settings.withSendWait(NO_LIMIT))) {
             InMemoryCluster.Node other = cluster.node(cluster.node(0).owns(Broker.DEFAULT_VPN) ? 1 : 0);
             run(test, other.api(), cluster.catalog().store(Broker.DEFAULT_VPN));
         }
     }
 
-    private static void run(Consumer<Broker> test, Broker api, InMemoryVpnStore store) {
+    private static void run(BiConsumer<Broker, InMemoryVpnStore> test, Broker api, InMemoryVpnStore store) {
         prepare(api);
         store.slowAppends(SLOW_DISK);
-        test.accept(api);
+        test.accept(api, store);
         store.slowAppends(Duration.ZERO);
     }
 
@@ -569,10 +647,6 @@ class SendVisibilityTest {
         for (int i = 0; i < times; i++) {
             assertThat(vpn(api).commit(WorkUnit.sending(message.build()))).isInstanceOf(CommitOutcome.Admitted.class);
         }
-    }
-
-    private static void sendPerhapsHeld(Broker api, MessageBuilder message) {
-        vpn(api).commit(WorkUnit.sending(message.build())).orThrow();
     }
 
     private static MessageVpn vpn(Broker api) {

@@ -9,6 +9,7 @@ import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.consumer.DeliverySettler;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
+import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.List;
@@ -88,9 +89,8 @@ public interface VpnSpi extends DeliverySettler {
      * Does nothing while the VPN is unavailable.
      *
      * @param startNanos see {@link io.reprise.broker.model.spi.consumer.Receive}
-     * @return what the receive must run if it then finds a message. It keeps a steady sender from making a loop of polls endless
      */
-    Runnable awaitSends(TopicFilter topics, long startNanos);
+    void awaitSends(TopicFilter topics, long startNanos, PollLoop loop);
 
     /** Returns the store of large bodies, for a {@link BodyUpload}. May wait for the VPN to have an owner. */
     BodyStoreSpi bodies();

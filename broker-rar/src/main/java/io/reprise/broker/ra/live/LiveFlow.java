@@ -9,6 +9,7 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -18,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.LongFunction;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class LiveFlow implements ConsumerFlow {
     private final InstantSource clock;
     private final LiveSource source;
-    private final LongFunction<Runnable> awaitSends;
+    private final ObjLongConsumer<PollLoop> awaitSends;
     private final FailedChanges failedChanges;
     /** Lets one thread poll at a time, and guards the source and the released deliveries. */
     private final Object pollLock = new Object();
@@ -44,7 +45,7 @@ public final class LiveFlow implements ConsumerFlow {
 
     private LiveFlow(
             Function<Runnable, LiveSource> subscribe,
-            LongFunction<Runnable> awaitSends,
+            ObjLongConsumer<PollLoop> awaitSends,
             FailedChanges failedChanges,
             InstantSource clock) {
         this.awaitSends = awaitSends;
@@ -83,7 +84,7 @@ public final class LiveFlow implements ConsumerFlow {
                             ? new MirrorSource(subscriber, spec, clock)
                             : new MessageSource(subscriber, spec, selector);
                 },
-                startNanos -> vpn.awaitSends(topic, startNanos),
+                (loop, startNanos) -> vpn.awaitSends(topic, startNanos, loop),
                 resumePosition.failedChanges,
                 clock);
     }
@@ -146,8 +147,10 @@ public final class LiveFlow implements ConsumerFlow {
     }
 
     /** See {@link VpnSpi#awaitSends}. */
-    Runnable awaitSends(long startNanos) {
-        return isFinished() ? () -> {} : awaitSends.apply(startNanos);
+    void awaitSends(long startNanos, PollLoop loop) {
+        if (!isFinished()) {
+            awaitSends.accept(loop, startNanos);
+        }
     }
 
     /** Skips expired messages. */

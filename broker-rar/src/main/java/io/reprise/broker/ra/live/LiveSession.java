@@ -3,6 +3,7 @@ package io.reprise.broker.ra.live;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.spi.consumer.Receive;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** One session of a live subscriber (a topic subscriber without a queue). Used by one thread at a time, but any thread may release. */
 final class LiveSession implements ConsumerSession {
     private final LiveFlow flow;
+    private final PollLoop pollLoop = new PollLoop();
     /** The flow's signal count before the last take. */
     private long lastSignalCount;
 
@@ -30,16 +32,15 @@ final class LiveSession implements ConsumerSession {
     public @Nullable Delivery takeNow(BooleanSupplier timedOut) {
         OptionalLong start = Receive.startOf(timedOut);
         Delivery taken = takeNext();
-        return taken == null && start.isPresent() ? takeAfterSends(start.getAsLong()) : taken;
+        if (start.isEmpty()) {
+            return taken;
+        }
+        return pollLoop.took(start.getAsLong(), taken == null ? takeAfterSends(start.getAsLong()) : taken);
     }
 
     private @Nullable Delivery takeAfterSends(long startNanos) {
-        Runnable holdSenders = flow.awaitSends(startNanos);
-        Delivery taken = takeNext();
-        if (taken != null) {
-            holdSenders.run();
-        }
-        return taken;
+        flow.awaitSends(startNanos, pollLoop);
+        return takeNext();
     }
 
     private @Nullable Delivery takeNext() {
@@ -59,10 +60,10 @@ final class LiveSession implements ConsumerSession {
             Delivery delivery = takeNext();
             long leftNanos = deadlineNanos - System.nanoTime();
             if (delivery != null || flow.isFinished() || Thread.currentThread().isInterrupted()) {
-                return delivery;
+                return pollLoop.took(startNanos, delivery);
             }
             if (leftNanos <= 0) {
-                return isBean ? null : takeAfterSends(startNanos);
+                return isBean ? null : pollLoop.took(startNanos, takeAfterSends(startNanos));
             }
             flow.await(lastSignalCount, Duration.ofNanos(leftNanos));
         }

@@ -7,6 +7,7 @@ import jakarta.jms.DeliveryMode;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
+import jakarta.jms.JMSProducer;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -55,6 +56,20 @@ class PollAfterSendTest extends AmqpFixture {
         sendThree(context, context.createTopic("news"));
 
         assertThat(poll(consumer::receiveNoWait)).isEqualTo(3);
+    }
+
+    /** Its sends return before the broker has answered them, so no hold can delay them. */
+    @ParameterizedTest
+    @ValueSource(strings = {"news", "news?topicDelivery=direct"})
+    void aRemoteClientGetsEachOfItsOwnMessages(String address) {
+        JMSContext context = context();
+        JMSConsumer consumer = context.createConsumer(context.createTopic(address));
+        JMSProducer producer = context.createProducer().setDeliveryMode(DeliveryMode.NON_PERSISTENT);
+
+        for (int i = 0; i < 8; i++) {
+            producer.send(context.createTopic("news"), "m");
+            assertThat(consumer.receiveNoWait()).as("poll %d", i).isNotNull();
+        }
     }
 
     /** The sender sends about four messages during each commit, and gives up after 2,000. */

@@ -8,6 +8,7 @@ import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.spi.consumer.Receive;
 import io.reprise.broker.model.spi.consumer.RemoteSession;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
@@ -41,6 +42,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     private final boolean remote;
     private final @Nullable MemoryAccount memory;
     private final SessionInbox inbox;
+    private final PollLoop pollLoop = new PollLoop();
     private final Map<Long, DeliveryCopy> unsettled = new HashMap<>();
     private boolean closed;
 
@@ -141,7 +143,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         if (next != null) {
             servedReceive = start;
         }
-        return next;
+        return start.isPresent() ? pollLoop.took(start.getAsLong(), next) : next;
     }
 
     /** Asks the owner again only after a wait, because that costs a round trip. */
@@ -149,12 +151,10 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         if (isEnded() || Thread.currentThread().isInterrupted()) {
             return null;
         }
-        SendBarrier barrier = SendBarrier.of(owner.link());
-        Delivery next = barrier.awaitForRead(startNanos) ? take.get() : null;
-        if (next != null) {
-            barrier.holdSenders();
-        }
-        return next;
+        // This node does not know the endpoint's subscriptions.
+        return SendBarrier.of(owner.link()).awaitForReceive(startNanos, topic -> true, pollLoop, "")
+                ? take.get()
+                : null;
     }
 
     /** After a time-out the poll stays open, and its answer wakes the consumer. */
@@ -196,7 +196,10 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     public @Nullable Delivery take(Duration timeout) {
         long startNanos = System.nanoTime();
         Delivery next = takeWithin(timeout);
-        return next == null && !readsAhead() ? takeAfterSends(startNanos, () -> takeWithin(Duration.ofNanos(1))) : next;
+        if (next == null && !readsAhead()) {
+            next = takeAfterSends(startNanos, () -> takeWithin(Duration.ofNanos(1)));
+        }
+        return pollLoop.took(startNanos, next);
     }
 
     private synchronized boolean readsAhead() {

@@ -29,6 +29,7 @@ import io.reprise.broker.model.spi.BodyUpload;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
+import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.List;
@@ -239,20 +240,21 @@ record RoutedVpn(
 
     /** The owner answers a read of snapshots only after it has signalled the subscribers of earlier messages. */
     @Override
-    public Runnable awaitSends(TopicFilter topics, long startNanos) {
+    public void awaitSends(TopicFilter topics, long startNanos, PollLoop loop) {
         if (!(vpn.route().target() instanceof Target.Remote owner)) {
-            return local.awaitSends(topics, startNanos);
+            local.awaitSends(topics, startNanos, loop);
+        } else if (SendBarrier.of(owner.link())
+                .awaitForReceive(
+                        startNanos,
+                        topic -> !topic.isQueueTopic() && topics.matches(topic),
+                        loop,
+                        Objects.requireNonNullElse(clientName, ""))) {
+            try {
+                RoutedManagement.of(routes, name()).administration().snapshot("");
+            } catch (BrokerException ownerHasLeft) {
+                // The subscription has ended with the link.
+            }
         }
-        SendBarrier barrier = SendBarrier.of(owner.link());
-        if (!barrier.awaitForRead(startNanos)) {
-            return () -> {};
-        }
-        try {
-            RoutedManagement.of(routes, name()).administration().snapshot("");
-        } catch (BrokerException ownerHasLeft) {
-            // The subscription has ended with the link.
-        }
-        return barrier::holdSenders;
     }
 
     @Override

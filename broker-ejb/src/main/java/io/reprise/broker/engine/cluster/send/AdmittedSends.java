@@ -6,18 +6,25 @@ import io.reprise.broker.engine.cluster.SendBarrier;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.deliver.SendHold;
+import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.PollLoop;
+import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.work.Uninterruptibly;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The sender's end of a link. It learns that the owner has applied its admitted sends by committing an empty work unit, which cannot
- * overtake them and stores nothing. It does so only for a reader, and has one such <em>probe</em> open at a time. Guarded by its monitor.
+ * overtake them and stores nothing. It sends such a <em>probe</em> for a held send, and one at a time for all readers. Guarded by its monitor.
  */
 final class AdmittedSends implements LinkHandler, SendBarrier {
+    private static final CompletableFuture<Boolean> ANSWER_NOW = CompletableFuture.completedFuture(true);
+
     private final Link link;
     private final EngineSettings settings;
 
@@ -27,35 +34,57 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     /** Like {@link #unprobedSinceNanos}, for the sends that the open probe covers; null if none is open. */
     private @Nullable Long probedSinceNanos;
 
-    /** This node does not know where its sends go, so the hold applies to all of them. */
-    private final SendHold hold = new SendHold();
+    private final SendHold<Send> hold = new SendHold<>(System::nanoTime);
 
     private long probeStartNanos;
     private @Nullable Long probeEndNanos;
     private long probeLatencyNanos;
+
+    private record Send(String clientName, TopicName topic) {}
 
     AdmittedSends(Link link, EngineSettings settings) {
         this.link = link;
         this.settings = settings;
     }
 
-    /** Call it before the sender is answered. */
-    synchronized void admitted() {
+    /** Call it when the owner has admitted a send, and answer the sender when the result completes. */
+    CompletableFuture<Boolean> admitted(String clientName, TopicName topic) {
+        if (hold.holders(new Send(clientName, topic)).isEmpty()) {
+            noteUnprobed();
+            return ANSWER_NOW;
+        }
+        CompletableFuture<Boolean> due = probe().handle((answer, failure) -> true);
+        hold.afterLongestDelay(() -> {
+            if (!due.isDone()) {
+                noteUnprobed();
+                due.complete(true);
+            }
+        });
+        return due;
+    }
+
+    private synchronized void noteUnprobed() {
         if (unprobedSinceNanos == null) {
             unprobedSinceNanos = System.nanoTime();
         }
     }
 
     @Override
-    public synchronized void holdSenders() {
-        if (unprobedSinceNanos != null) {
-            hold.begin(System.nanoTime(), probeLatencyNanos);
+    public boolean awaitForReceive(long startNanos, Predicate<TopicName> topics, PollLoop loop, String clientName) {
+        boolean hasWaited = awaitForRead(startNanos);
+        if (hasWaited) {
+            loop.waited(holdFor(topics, loop, clientName));
         }
+        return hasWaited;
     }
 
-    /** Whether a non-persistent send must wait for its commit now. */
-    boolean isHolding() {
-        return hold.isOn(System.nanoTime());
+    private synchronized PollLoop.Hold holdFor(Predicate<TopicName> topics, PollLoop loop, String clientName) {
+        boolean holdsOwn = clientName.isEmpty() || unprobedSinceNanos != null;
+        return hold.of(
+                loop,
+                send -> topics.test(send.topic())
+                        && (holdsOwn || !send.clientName().equals(clientName)),
+                probeLatencyNanos);
     }
 
     @Override
@@ -74,7 +103,7 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
             return false;
         }
         if (beginProbe(startNanos)) {
-            sendProbe();
+            var unused = probe().whenComplete((answer, failure) -> endProbe());
         }
         return awaitProbe(startNanos, limit) && hasEndedSince(startNanos);
     }
@@ -97,10 +126,9 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
         return true;
     }
 
-    private void sendProbe() {
+    private CompletableFuture<WireReader> probe() {
         SendRequest probe = new SendRequest(Step.COMMIT, Caller.management(link.vpnName()), null, null, new WorkUnit());
-        var unused = link.request(ServiceId.SEND, probe.encode(link, List.of()))
-                .whenComplete((answer, failure) -> endProbe());
+        return link.request(ServiceId.SEND, probe.encode(link, List.of()));
     }
 
     private synchronized void endProbe() {

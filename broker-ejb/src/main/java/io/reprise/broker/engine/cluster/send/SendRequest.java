@@ -111,9 +111,7 @@ public record SendRequest(
         CallerCodec.write(out, caller);
         TEXT.writeNullable(out, clientName);
         BRANCH.writeNullable(out, branch);
-        boolean answeredAtAdmission = unit.isAnsweredAtAdmission()
-                && !link.handler(AdmittedSends.class).isHolding();
-        MESSAGES.write(out, unit.publishes()).writeByte(answeredAtAdmission ? 1 : 0);
+        MESSAGES.write(out, unit.publishes()).writeByte(unit.isAnsweredAtAdmission() ? 1 : 0);
         CHANGES.write(out, unit.sessionChanges()).writeVarInt(acknowledged.size());
         acknowledged.forEach(delivery -> out.writeVarLong(delivery.handle()));
         TICKET.writeNullable(out, unit.ticket());
