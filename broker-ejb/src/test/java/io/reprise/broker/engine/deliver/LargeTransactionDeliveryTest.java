@@ -47,6 +47,7 @@ class LargeTransactionDeliveryTest {
     void uploadedMessagesAreReadInBatches() {
         broker.createQueue("q", "q");
         List<String> texts = publish(numbered(1_000, 1_024));
+        broker.core().reader().clear();
 
         assertThat(broker.drain(broker.consume("q"))).isEqualTo(texts);
 

@@ -28,6 +28,7 @@ class LiveOutageTest {
                     .retained(true)
                     .build();
             broker.publish(uploaded).orThrow();
+            broker.core().reader().clear();
             broker.rows().failReads(true);
 
             for (int i = 0; i < ATTEMPTS; i++) {

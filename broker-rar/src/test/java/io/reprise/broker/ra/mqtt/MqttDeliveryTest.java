@@ -378,13 +378,14 @@ class MqttDeliveryTest extends MqttFixture {
 
     @Test
     void aSessionThatCannotReadDoesNotFloodTheLog() throws IOException {
+        startAnew(settings -> settings.withCacheBytes(1 << 20));
         MqttPeer subscriber = persistent("sub");
         subscriber.subscribe("t", 1);
         MqttPeer publisher = clean("pub");
 
         try (LogLines log = new LogLines(Sources.class)) {
             engine.store(VPN).failReads(true);
-            // An uploaded body is not cached when it is stored.
+            // The body is too large for this cache.
             publisher.publish("t", 1, "x".repeat(400_000));
 
             log.assertNoFlood(2);

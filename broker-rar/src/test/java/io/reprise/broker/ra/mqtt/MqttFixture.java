@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
+import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.fixture.TestTime;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.definition.DefinitionsReader;
@@ -29,6 +30,7 @@ import io.reprise.broker.ra.wire.WireSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -88,6 +90,14 @@ abstract class MqttFixture {
         engine.close();
         server.close();
         engine = engine.restarted();
+        server = listen(engine.broker());
+    }
+
+    /** Replaces the engine by an empty one with other settings. */
+    void startAnew(UnaryOperator<TestSettings> settings) {
+        engine.close();
+        server.close();
+        engine = InMemoryBroker.start(InstantSource.system(), settings);
         server = listen(engine.broker());
     }
 
