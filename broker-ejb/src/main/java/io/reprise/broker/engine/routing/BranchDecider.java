@@ -72,7 +72,7 @@ record BranchDecider(
         List<PublisherAccepted> publishers = new ArrayList<>();
         for (RoutingDecision next : planned) {
             if (next instanceof RoutingDecision.Accepted accepted) {
-                slots.add(acceptor.buildSlot(accepted, draft));
+                slots.add(acceptor.buildSlot(accepted, draft, draft::appendContent));
                 prepare.accepted(accepted.message());
                 draft.reserve(accepted);
                 if (accepted.publisher() != null) {
