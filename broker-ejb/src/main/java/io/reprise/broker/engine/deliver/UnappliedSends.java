@@ -46,7 +46,7 @@ public final class UnappliedSends {
         private volatile long[] endpointIds;
         private volatile long answeredNanos = submittedNanos;
 
-        /** The loops that need not wait for it, because they keep its sender from being answered. */
+        /** The loops that hold it, and so do not wait for it. */
         private volatile List<PollLoop> holders = List.of();
 
         private Send(Message message, String clientName, long[] endpointIds) {
@@ -57,7 +57,7 @@ public final class UnappliedSends {
 
         /** If so, answer its sender only after {@link #released}. */
         public boolean isHeld() {
-            return !holders.isEmpty();
+            return !holders.isEmpty() && holders.stream().anyMatch(loop -> loop.delays(clientName));
         }
 
         /** Call it once a held send has been admitted. The result completes on a thread that must not block. */
@@ -187,7 +187,7 @@ public final class UnappliedSends {
                         .anyMatch(
                                 send -> send.submittedNanos - startNanos > 0 && isOwn.test(send) && filter.test(send));
         long latencyNanos = System.nanoTime() - earlier.get(0).submittedNanos;
-        loop.waited(hold.of(loop, holdsOwn ? filter : isOwn.negate().and(filter), latencyNanos));
+        loop.waited(hold.of(loop, holdsOwn ? filter : isOwn.negate().and(filter), latencyNanos), clientName);
     }
 
     public void awaitForStatistics() {

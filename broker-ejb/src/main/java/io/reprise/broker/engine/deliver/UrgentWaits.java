@@ -20,6 +20,9 @@ final class UrgentWaits {
     void count(Runnable wait) {
         long startNanos = System.nanoTime();
         wait.run();
-        paidNanos = startNanos + Math.max(0, paidNanos - startNanos) + TIME_PER_WAIT * (System.nanoTime() - startNanos);
+        long endNanos = System.nanoTime();
+        long owedNanos = Math.max(0, paidNanos - startNanos) + TIME_PER_WAIT * (endNanos - startNanos);
+        // Some waits are made whatever the budget, and must not use it up for long.
+        paidNanos = startNanos + Math.min(owedNanos, 2 * TIME_PER_WAIT * BURST_NANOS);
     }
 }

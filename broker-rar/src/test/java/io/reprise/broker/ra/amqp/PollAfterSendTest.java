@@ -72,13 +72,13 @@ class PollAfterSendTest extends AmqpFixture {
         }
     }
 
-    /** The sender sends about four messages during each commit, and gives up after 2,000. */
+    /** The sender has the same connection, sends about four messages during each commit, and gives up after 2,000. */
     @ParameterizedTest
-    @ValueSource(strings = {"news", "news?topicDelivery=direct"})
-    void aLoopOfPollsEndsBesideASteadySender(String address) {
-        JMSContext context = local().createContext(JMSContext.SESSION_TRANSACTED);
+    @CsvSource({"news, false", "news?topicDelivery=direct, false", "news, true", "news?topicDelivery=direct, true"})
+    void aLoopOfPollsEndsBesideASteadySender(String address, boolean remote) {
+        JMSContext sender = remote ? context() : local();
+        JMSContext context = sender.createContext(JMSContext.SESSION_TRANSACTED);
         JMSConsumer consumer = context.createConsumer(context.createTopic(address));
-        JMSContext sender = local();
         AtomicBoolean done = new AtomicBoolean();
         CompletableFuture<Boolean> wasStopped = CompletableFuture.supplyAsync(() -> {
             for (int i = 0; i < 2_000 && !done.get(); i++) {

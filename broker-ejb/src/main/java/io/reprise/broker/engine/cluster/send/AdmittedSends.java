@@ -49,8 +49,11 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
 
     /** Call it when the owner has admitted a send, and answer the sender when the result completes. */
     CompletableFuture<Boolean> admitted(String clientName, TopicName topic) {
-        if (hold.holders(new Send(clientName, topic)).isEmpty()) {
+        List<PollLoop> holders = hold.holders(new Send(clientName, topic));
+        if (holders.isEmpty()) {
             noteUnprobed();
+        }
+        if (holders.stream().noneMatch(loop -> loop.delays(clientName))) {
             return ANSWER_NOW;
         }
         CompletableFuture<Boolean> due = probe().handle((answer, failure) -> true);
@@ -73,7 +76,7 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     public boolean awaitForReceive(long startNanos, Predicate<TopicName> topics, PollLoop loop, String clientName) {
         boolean hasWaited = awaitForRead(startNanos);
         if (hasWaited) {
-            loop.waited(holdFor(topics, loop, clientName));
+            loop.waited(holdFor(topics, loop, clientName), clientName);
         }
         return hasWaited;
     }

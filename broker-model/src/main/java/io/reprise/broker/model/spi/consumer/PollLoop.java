@@ -12,6 +12,7 @@ public final class PollLoop {
     private @Nullable Hold offered;
     private @Nullable Hold begun;
     private boolean hasWaited;
+    private volatile String remoteClient = "";
 
     /** The start of the latest receive that got a message. A remote client's receive goes on taking until it finds none. */
     private long servedStartNanos;
@@ -23,9 +24,22 @@ public final class PollLoop {
         void end();
     }
 
-    /** Records that the current take has waited for sends. */
-    public void waited(Hold hold) {
+    /**
+     * Records that the current take has waited for sends.
+     *
+     * @param client the name of a remote client, whose sends return before the broker has answered them; otherwise empty
+     */
+    public void waited(Hold hold, String client) {
         offered = hold;
+        remoteClient = client;
+    }
+
+    /**
+     * Whether its hold delays the answer to a client's send. Its own client's is not delayed: that would not stop the sender, and the
+     * connection's next poll would wait for the answer. May be called from any thread.
+     */
+    public boolean delays(String client) {
+        return client.isEmpty() || !client.equals(remoteClient);
     }
 
     /** Records the result of a take, and returns it. {@code startNanos} is the start of its receive. */
