@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.reprise.broker</groupId>
     <artifactId>reprise</artifactId>
-    <version>1.6.0-SNAPSHOT</version>
+    <version>1.6.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
