@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.simulation;
 
+import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.DeadLetterCounts;
 import io.reprise.broker.model.management.DeadLetterGroup;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Checks that the groups of dead letters, which the broker updates from changes, equal a fresh grouping of the listed messages. */
@@ -24,26 +26,38 @@ final class DeadLetterGroupCounts implements Invariant {
             return;
         }
         EndpointMessages dead = world.monitor().messages(EndpointKind.QUEUE, Ledger.DEAD);
+        List<DeadLetterGroup> groups = dead.deadLetterGroups();
         Map<String, Long> listed = new HashMap<>();
         Map<String, Map<String, Long>> listedTexts = new HashMap<>();
         for (List<MessageView> page = dead.after(0, PAGE_SIZE);
                 !page.isEmpty();
                 page = dead.after(page.get(page.size() - 1).msgId(), PAGE_SIZE)) {
             page.forEach(message -> listed.merge(message.deadLetterGroupId(), 1L, Long::sum));
-            page.forEach(message -> addText(message, listedTexts));
+            page.forEach(message -> addText(message, failureAtDeath(message, groups), listedTexts));
         }
-        Map<String, Long> counted = dead.deadLetterGroups().stream()
-                .collect(Collectors.toMap(DeadLetterGroup::id, DeadLetterGroup::messages));
+        Map<String, Long> counted =
+                groups.stream().collect(Collectors.toMap(DeadLetterGroup::id, DeadLetterGroup::messages));
         Violation.check(counted.equals(listed), "dead-letter groups", "counted %s, but listed %s", counted, listed);
         checkLines(dead, listedTexts);
         checkedCommitNo = world.lastCommitNo();
     }
 
-    private static void addText(MessageView message, Map<String, Map<String, Long>> lines) {
+    /** A delivery from the dead message queue can fail too. The message then shows that failure, and its group's sample the first. */
+    private static Optional<DeliveryFailure> failureAtDeath(MessageView message, List<DeadLetterGroup> groups) {
+        return groups.stream()
+                .filter(group -> message.deliveryCount() > 0 && group.id().equals(message.deadLetterGroupId()))
+                .flatMap(group -> group.sample().stream())
+                .findFirst()
+                .orElse(message)
+                .lastFailure();
+    }
+
+    private static void addText(
+            MessageView message, Optional<DeliveryFailure> failure, Map<String, Map<String, Long>> lines) {
         message.deadLetter()
-                .ifPresent(death -> lines.computeIfAbsent(
-                                DeadLetterGroup.lineIdOf(death, message.lastFailure()), id -> new HashMap<>())
-                        .merge(DeadLetterGroup.patternIdOf(death, message.lastFailure()), 1L, Long::sum));
+                .ifPresent(
+                        death -> lines.computeIfAbsent(DeadLetterGroup.lineIdOf(death, failure), id -> new HashMap<>())
+                                .merge(DeadLetterGroup.patternIdOf(death, failure), 1L, Long::sum));
     }
 
     private static void checkLines(EndpointMessages dead, Map<String, Map<String, Long>> listed) {
