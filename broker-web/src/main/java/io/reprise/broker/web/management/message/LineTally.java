@@ -1,5 +1,6 @@
 package io.reprise.broker.web.management.message;
 
+import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.management.DeadLetterCounts;
 import io.reprise.broker.model.management.DeadLetterFilter;
 import io.reprise.broker.model.management.DeadLetterGroup;
@@ -90,10 +91,26 @@ final class LineTally {
         String id = message.deadLetterGroupId();
         if (message.deadLetter().isPresent() && !listedIds.contains(id)) {
             long diedMillis = message.deadLetter().orElseThrow().timeMillis();
-            if (add(new DeadLetterGroup(id, 1, diedMillis, diedMillis, Optional.of(message)), readIds.add(id))) {
+            Optional<MessageView> sample = withFailureAtDeath(message);
+            if (sample.isPresent()
+                    && add(new DeadLetterGroup(id, 1, diedMillis, diedMillis, sample), readIds.add(id))) {
                 unlistedMessages--;
             }
         }
+    }
+
+    /** A message that has failed again on this queue shows that failure. Its group's sample has the first. Empty if the group is gone. */
+    private Optional<MessageView> withFailureAtDeath(MessageView message) {
+        String id = message.deadLetterGroupId();
+        DeadLetter death = message.deadLetter().orElseThrow();
+        if (id.equals(DeadLetterGroup.idOf(death, message.lastFailure()))
+                || id.equals(DeadLetterGroup.frameIdOf(death, message.lastFailure()))
+                || id.equals(DeadLetterGroup.textIdOf(death, message.lastFailure()))) {
+            return Optional.of(message);
+        }
+        return messages.countDeadLetters(new DeadLetterFilter(source, id), time.remaining()).groups().stream()
+                .flatMap(group -> group.sample().stream())
+                .findFirst();
     }
 
     /** Returns false if there is no room for its line. */

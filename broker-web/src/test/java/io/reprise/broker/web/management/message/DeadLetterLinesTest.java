@@ -129,6 +129,30 @@ class DeadLetterLinesTest {
         assertThat(answer.text()).contains("runs an earlier release");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDeadLetterThatFailsAgainOnItsQueueKeepsItsLine(boolean ownerIsEarlier) {
+        fail(List.of(DIVISION));
+        fail(names(0, 1_000, TARIFF));
+        fail(names(0, 1_000, TARIFF));
+        try (Flow flow =
+                cluster.owner("default").vpn().bind(new BindRequest(EndpointKind.QUEUE, "#DEAD_MSG_QUEUE", "audit"))) {
+            DeliverySession session = flow.openSession();
+            Delivery delivery = TestVpn.next(session);
+            delivery.recordFailure(new DeliveryFailure("java.io.IOException", "The archive is full"));
+            session.release(delivery);
+            soon().until(() -> get("admin", "msgs?count=1").text().contains("The archive is full"));
+        }
+        if (ownerIsEarlier) {
+            answerAsRelease15();
+        }
+
+        TestResponse answer = get("admin", "deadLetterLines");
+
+        assertThat(answer.column("msgCount")).containsExactly("2000", "1");
+        assertThat(answer.column("thrownAt")).containsExactly(TARIFF, DIVISION.frames());
+    }
+
     @Test
     void aMonitorSeesCountsButNoText() {
         fail(names(0, 2, TARIFF));
