@@ -26,14 +26,10 @@ class ClusterCampaignIT {
 
     @Test
     void losesAndRepeatsNothingAndResumesWithinTenSeconds() throws Exception {
-        Ledger ledger = runFaults(false);
-
-        assertThat(pauses.longest()).as("the longest pause").isLessThanOrEqualTo(MAX_PAUSE);
-        report("Cluster faults, XA datasource", ledger);
+        report("Cluster faults, XA datasource", runFaults(false));
         CampaignPage.report(pauses.table());
     }
 
-    /** The pauses depend on the application's pool here, so they are only reported. */
     @Test
     void losesAndRepeatsNothingWithTheBeansTableOnGalera() throws Exception {
         report("Cluster faults, shared transactions", runFaults(true));
@@ -51,6 +47,7 @@ class ClusterCampaignIT {
                 }
                 Ledger ledger = stack.audit(load.finish());
                 assertThat(duringReplay).as("faults during the replay").isPositive();
+                assertThat(pauses.longest()).as("the longest pause").isLessThanOrEqualTo(MAX_PAUSE);
                 return ledger;
             }
         }

@@ -7,6 +7,7 @@ import io.reprise.broker.it.campaign.Campaign;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.database.GaleraCluster;
 import io.reprise.broker.it.database.MariaDbSettings;
+import io.reprise.broker.it.manual.ManualPage;
 import io.reprise.broker.it.process.FileTree;
 import io.reprise.broker.it.server.ApplicationDatasource;
 import io.reprise.broker.it.server.ClusterNode;
@@ -70,7 +71,9 @@ final class ClusterStack implements AutoCloseable {
                         galera.password())
                 : applicationDatabase::connect;
         try {
-            cluster = WildFlyCluster.createWithSwitches(shared ? sharing(settings()) : settings(), 2);
+            cluster = shared
+                    ? WildFlyCluster.createWithSwitches(sharing(settings()), 2, datasourceCommands())
+                    : WildFlyCluster.createWithSwitches(settings(), 2);
         } catch (RuntimeException failure) {
             closeDatabases();
             throw failure;
@@ -83,6 +86,11 @@ final class ClusterStack implements AutoCloseable {
         String url = galera.jdbcUrl(SHARED_SCHEMA).replace("socketTimeout=30000", "socketTimeout=5000");
         return CrashStack.sharing(
                 settings, ApplicationDatasource.Kind.LAST_RESOURCE, url, galera.user(), galera.password());
+    }
+
+    private static List<String> datasourceCommands() {
+        String script = ManualPage.named("galera.md").code("cli", "use-fast-fail");
+        return List.of(script.replace("=Shop:", "=CrashXa:"), script.replace("=Shop:", "=CrashLast:"));
     }
 
     private ServerSettings settings() {

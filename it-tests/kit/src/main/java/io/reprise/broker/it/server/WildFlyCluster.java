@@ -41,7 +41,12 @@ public final class WildFlyCluster implements AutoCloseable {
 
     /** As {@link #create(ServerSettings, int)}, with TCP proxies that can cut a node off from its peers or its database. */
     public static WildFlyCluster createWithSwitches(ServerSettings common, int size) {
-        return new WildFlyCluster(copies(common, size), true, List.of());
+        return createWithSwitches(common, size, List.of());
+    }
+
+    /** As {@link #createWithSwitches(ServerSettings, int)}, with further CLI commands applied to each node's configuration. */
+    public static WildFlyCluster createWithSwitches(ServerSettings common, int size, List<String> commands) {
+        return new WildFlyCluster(copies(common, size), true, commands);
     }
 
     /** Starts all nodes and waits until their brokers are ready. The first node owns the VPNs that exist. */
