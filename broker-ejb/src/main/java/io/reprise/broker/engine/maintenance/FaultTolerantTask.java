@@ -24,6 +24,7 @@ public final class FaultTolerantTask implements Runnable, BackgroundTask {
     private final RepeatedFailures failures = new RepeatedFailures();
     private volatile String lastFailure = "";
 
+    /** Those since the last success or reported outage. */
     private long storeFailures;
 
     public FaultTolerantTask(String name, BackgroundTask task) {
@@ -58,8 +59,9 @@ public final class FaultTolerantTask implements Runnable, BackgroundTask {
             lastFailure = describe(e);
             boolean unavailable = e instanceof StoreUnavailableException
                     || (e instanceof BrokerException refused && refused.code() == ErrorCode.DATABASE_UNAVAILABLE);
-            boolean early = unavailable && ++storeFailures <= UNLOGGED_STORE_FAILURES;
-            if (!early && databaseFault.get().isEmpty()) {
+            if (!databaseFault.get().isEmpty()) {
+                storeFailures = 0;
+            } else if (!unavailable || ++storeFailures > UNLOGGED_STORE_FAILURES) {
                 log(System.Logger.Level.WARNING, e);
             }
         } catch (RuntimeException e) {

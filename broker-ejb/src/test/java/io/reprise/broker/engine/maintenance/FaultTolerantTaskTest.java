@@ -55,6 +55,18 @@ class FaultTolerantTaskTest {
     }
 
     @Test
+    void doesNotLogAnOutageThatBeginsBeforeItHasSucceededAfterTheLast() {
+        databaseFault = "read-only";
+        fail(REFUSED, 100);
+        databaseFault = "";
+        fail(REFUSED, 1);
+        databaseFault = "refused";
+        fail(REFUSED, 100);
+
+        assertThat(lines).isEmpty();
+    }
+
+    @Test
     void logsADatabaseFailureOnceIfItOutlastsTheOutage() {
         databaseFault = "refused";
         fail(REFUSED, 100);
