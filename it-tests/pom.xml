@@ -15,7 +15,8 @@
   <description>Our own suites and benchmarks. Its jars repackage the nested modules for users of the released coordinates.</description>
 
   <properties>
-    <version.camel>4.17.0</version.camel>
+    <!-- Later versions can deadlock when they stop with a shared reply queue (CAMEL-23194). Those with the fix need Spring 7 -->
+    <version.camel>4.8.9</version.camel>
     <!-- The server that the suites run on: wildfly or wildfly-preview; see docs/installation.md -->
     <server.name>wildfly</server.name>
     <server.version>${version.wildfly}</server.version>
