@@ -38,6 +38,7 @@ class LiveResumeIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final int BEANS = 10;
     private static final int MESSAGES = 4_000;
+    private static final int PER_REQUEST = 200;
 
     private static final ProbeApplication publisher = ProbeApplication.shared("seam-publisher");
 
@@ -89,11 +90,17 @@ class LiveResumeIT {
                 .toList();
     }
 
+    /** Uses several requests, so that their time-out catches a stalled publisher and not a busy machine. */
+    private static void publish() {
+        for (int sent = 0; sent < MESSAGES; sent += PER_REQUEST) {
+            publisher.call("POST", "seam?after=" + sent + "&count=" + PER_REQUEST);
+        }
+    }
+
     @Test
     void restartedBeansSeeNoGapsDuplicatesOrReordering() throws Exception {
         Random random = new Random(Campaign.seed());
-        CompletableFuture<?> publishing =
-                CompletableFuture.runAsync(() -> publisher.call("POST", "seam?count=" + MESSAGES));
+        CompletableFuture<?> publishing = CompletableFuture.runAsync(LiveResumeIT::publish);
         int restarts = 0;
         while (!publishing.isDone() || restarts <= BEANS) {
             int bean = random.nextInt(BEANS);

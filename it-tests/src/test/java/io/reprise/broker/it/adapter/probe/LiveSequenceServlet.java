@@ -14,8 +14,8 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
 /**
- * {@code GET /seam} returns the report of {@link LiveSequenceChecker}. {@code POST /seam?count=n} publishes n messages
- * each on a guaranteed and a direct subject.
+ * {@code GET /seam} returns the report of {@link LiveSequenceChecker}. {@code POST /seam?after=m&count=n} publishes n
+ * messages each on a guaranteed and a direct subject, numbered from m + 1.
  */
 @WebServlet("/seam")
 public class LiveSequenceServlet extends HttpServlet {
@@ -33,12 +33,13 @@ public class LiveSequenceServlet extends HttpServlet {
     /** Publishes the messages sequentially, without pauses. */
     @Override
     protected void doPost(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        int after = Integer.parseInt(request.getParameter("after"));
         int count = Integer.parseInt(request.getParameter("count"));
         try (JMSContext context = factory.createContext()) {
             JMSProducer producer = context.createProducer();
             Topic guaranteed = context.createTopic("it/continuity/guaranteed");
             Topic direct = context.createTopic("it/continuity/direct");
-            for (int i = 1; i <= count; i++) {
+            for (int i = after + 1; i <= after + count; i++) {
                 producer.send(guaranteed, message(context, i, false));
                 producer.send(direct, message(context, i, true));
             }
