@@ -265,14 +265,18 @@ class RunAheadTest {
     @ParameterizedTest
     @EnumSource
     void onlyThePoisonMessageIsCountedAndDeadLettered(Bean bean) throws Exception {
-        work = message -> assertThat(message.getBody(String.class)).isNotEqualTo("9");
         properties.put("maxRedelivery", "2");
         stallAtBound(bean);
+        // Sessions take messages in any order, and a failure before the bound would keep the bean from reaching it.
+        List<String> later = new ArrayList<>(numbers(0, MESSAGES));
+        later.removeAll(received);
+        String poison = later.get(1);
+        work = message -> assertThat(message.getBody(String.class)).isNotEqualTo(poison);
 
         finish();
 
-        assertThat(ScriptedBean.deadLetters(engine.vpn())).isEqualTo(Map.of("9", 2));
-        assertThat(received).filteredOn(text -> text.contains("!")).containsExactly("9!2");
+        assertThat(ScriptedBean.deadLetters(engine.vpn())).isEqualTo(Map.of(poison, 2));
+        assertThat(received).filteredOn(text -> text.contains("!")).containsExactly(poison + "!2");
     }
 
     @ParameterizedTest
