@@ -2,6 +2,7 @@ package io.reprise.broker.engine.cluster;
 
 import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.topic.TopicName;
+import java.time.Duration;
 import java.util.function.Predicate;
 
 /**
@@ -19,13 +20,11 @@ public interface SendBarrier {
      */
     boolean awaitForRead(long startNanos);
 
-    /**
-     * Like {@link #awaitForRead}, for a receive that has found nothing.
-     *
-     * @param topics those of the sends that the loop may hold
-     * @param clientName the receiver's, if its sends can return before the broker has answered them; otherwise empty
-     */
-    boolean awaitForReceive(long startNanos, Predicate<TopicName> topics, PollLoop loop, String clientName);
+    /** Returns whether a live subscriber's receive that has found nothing must end its loop, instead of waiting for the sends. */
+    boolean endsLoop(long startNanos, Predicate<TopicName> topics, PollLoop loop);
+
+    /** Returns how long the owner may make a receive wait for this node's sends; zero if there were none lately. */
+    Duration waitAtOwner();
 
     void awaitForStatistics(long startNanos);
 }

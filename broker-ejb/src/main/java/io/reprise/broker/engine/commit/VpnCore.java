@@ -108,7 +108,7 @@ public final class VpnCore {
         this.intake =
                 new Intake(settings.intakeKib(), settings.promotionKib(), marks, new OperationTimeouts(timer), memory);
         this.timer = timer;
-        this.sends = new UnappliedSends(settings.sendWait(), settings.statisticsWait(), this::stalledNanos);
+        this.sends = new UnappliedSends(settings, this::stalledNanos);
         this.dispatch = new VpnDispatch(new DispatchContext(
                 store.vpn(),
                 originBits,

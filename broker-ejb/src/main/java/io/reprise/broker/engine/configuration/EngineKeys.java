@@ -110,6 +110,13 @@ public final class EngineKeys {
             86_400_000,
             30_000,
             "Time for which a consumer may hold a message without progress before its endpoint is reported as stuck.");
+    public static final Attribute<Boolean> POLLS_ALWAYS_WAIT = ALL.declare(
+            "reprise.engine.pollsAlwaysWait",
+            new AttributeType.Flag(),
+            "",
+            false,
+            "Makes a receive wait for earlier non-persistent sends even in the middle of a loop whose sender goes on "
+                    + "(docs/guarantees.md). A loop that receives until it gets null may then never end.");
     public static final Attribute<Long> DETAIL_SAMPLES = number(
             "reprise.engine.detailSamples",
             "samples",

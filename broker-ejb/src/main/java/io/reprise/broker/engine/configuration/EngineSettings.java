@@ -31,6 +31,7 @@ public record EngineSettings(
         Duration maxFailurePause,
         Duration stuckDeliveryAge,
         int detailSamples,
+        boolean pollsAlwaysWait,
         Duration sendWait) {
     private static final long MIB = 1 << 20;
     private static final Duration SEND_WAIT = Duration.ofSeconds(2);
@@ -58,6 +59,7 @@ public record EngineSettings(
                 configuration.millis(EngineKeys.MAX_FAILURE_PAUSE),
                 configuration.millis(EngineKeys.STUCK_DELIVERY_AGE),
                 (int) configuration.number(EngineKeys.DETAIL_SAMPLES),
+                configuration.values().get(EngineKeys.POLLS_ALWAYS_WAIT),
                 SEND_WAIT);
     }
 

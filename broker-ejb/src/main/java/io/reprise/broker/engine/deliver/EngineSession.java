@@ -71,7 +71,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     private volatile @Nullable EngineConnection connection;
 
     // Used only by the receiving thread.
-    private final PollLoop pollLoop = new PollLoop();
+    private volatile @Nullable PollLoop pollLoop;
     private final UrgentWaits urgentWaits = new UrgentWaits();
     private boolean hasTaken;
 
@@ -156,12 +156,12 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
             return takeUntil(deadlineNanos, timedOut, () -> takeNow(timedOut));
         }
         if (context().sends().isEmpty()) {
-            return pollLoop.took(startNanos, takeUntil(deadlineNanos, timedOut, () -> takeApplied(timedOut)));
+            return pollLoop().took(startNanos, takeUntil(deadlineNanos, timedOut, () -> takeApplied(timedOut)));
         }
         TakeAfterSends receive = new TakeAfterSends(this, startNanos, () -> takeApplied(timedOut));
         Delivery taken = takeUntil(deadlineNanos, timedOut, receive::inOrder);
         boolean isOver = taken != null || Thread.currentThread().isInterrupted();
-        return pollLoop.took(startNanos, isOver ? taken : receive.afterWaiting(pollLoop));
+        return pollLoop().took(startNanos, isOver ? taken : receive.afterWaiting(pollLoop()));
     }
 
     private @Nullable Delivery takeUntil(
@@ -206,7 +206,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     public @Nullable EngineDelivery takeNow(BooleanSupplier timedOut) {
         OptionalLong start = Receive.startOf(timedOut);
         EngineDelivery taken = takeNow(start, timedOut);
-        return start.isPresent() ? pollLoop.took(start.getAsLong(), taken) : taken;
+        return start.isPresent() ? pollLoop().took(start.getAsLong(), taken) : taken;
     }
 
     private @Nullable EngineDelivery takeNow(OptionalLong start, BooleanSupplier timedOut) {
@@ -217,7 +217,10 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         TakeAfterSends receive =
                 new TakeAfterSends(this, start.orElseGet(System::nanoTime), () -> takeApplied(timedOut));
         EngineDelivery taken = receive.inOrder();
-        return taken == null && start.isPresent() ? receive.afterWaiting(pollLoop) : taken;
+        if (taken != null || start.isEmpty()) {
+            return taken;
+        }
+        return Receive.isLast(timedOut) ? receive.afterWaiting(pollLoop()) : receive.afterWaiting();
     }
 
     private @Nullable EngineDelivery takeApplied(BooleanSupplier timedOut) {
@@ -234,6 +237,15 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
             dispatch.redo().wakeNext();
         }
         return taken;
+    }
+
+    private PollLoop pollLoop() {
+        PollLoop loop = pollLoop;
+        if (loop == null) {
+            loop = dispatch.takePollLoop();
+            pollLoop = loop;
+        }
+        return loop;
     }
 
     UrgentWaits urgentWaits() {
@@ -651,6 +663,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
             return;
         }
         closed = true;
+        dispatch.passOn(pollLoop);
         flow.removeSession(this);
         dispatcher.sessionClosed(this);
         dispatcher.presentedTo(this).forEach(unsettledHandler);

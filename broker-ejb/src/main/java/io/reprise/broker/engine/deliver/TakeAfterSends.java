@@ -8,6 +8,7 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.spi.consumer.PollLoop;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,21 +43,28 @@ record TakeAfterSends(EngineSession session, long startNanos, Supplier<@Nullable
         return take.get();
     }
 
-    /** Call it after a take has found no message. */
+    /** Call it after a take has found no message, if the client goes on waiting. */
     @Nullable
-    EngineDelivery afterWaiting(PollLoop loop) {
+    EngineDelivery afterWaiting() {
         if (session.isEnded()) {
             return null;
         }
-        long endpointId = session.dispatch().config().id();
-        session.context()
-                .sends()
-                .awaitForReceive(
-                        startNanos,
-                        send -> send.goesTo(endpointId) && isWanted(send.message()),
-                        loop,
-                        session.isRemote() ? session.flow().clientName() : "");
+        session.context().sends().await(startNanos, wantedSends());
         return inOrder();
+    }
+
+    /** Call it instead if the client would be told that there is none. */
+    @Nullable
+    EngineDelivery afterWaiting(PollLoop loop) {
+        return !session.isEnded()
+                        && session.context().sends().awaitForReceive(startNanos, wantedSends(), loop, isRemote())
+                ? inOrder()
+                : null;
+    }
+
+    private Predicate<Send> wantedSends() {
+        long endpointId = session.dispatch().config().id();
+        return send -> send.goesTo(endpointId) && isWanted(send.message());
     }
 
     private List<Send> earlierSends() {
@@ -72,11 +80,13 @@ record TakeAfterSends(EngineSession session, long startNanos, Supplier<@Nullable
                                 || session.dispatch().sessionDispatcher().hasPriorities()));
     }
 
-    /** Other clients' sends and takes run on the broker's pools, where a shared thread means nothing. */
     private boolean isOwn(Send send) {
-        return send.isOfCallingThread()
-                && !session.isRemote()
-                && !session.beanCommit().isLinkedClient();
+        return send.isOfCallingThread() && !isRemote();
+    }
+
+    /** Such clients' sends and takes run on the broker's pools, where a shared thread means nothing. */
+    private boolean isRemote() {
+        return session.isRemote() || session.beanCommit().isLinkedClient();
     }
 
     private boolean overtakes(Message sent, Message taken, EndpointSettings settings) {

@@ -1,12 +1,12 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.spi.ReadStart;
 import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.work.Uninterruptibly;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -24,51 +24,32 @@ import java.util.function.Predicate;
 public final class UnappliedSends {
     private final Queue<Send> sends = new ConcurrentLinkedQueue<>();
     private final AtomicInteger prioritized = new AtomicInteger();
-    private final SendHold<Send> hold = new SendHold<>(System::nanoTime);
+    private final SendWatch<Send> watch = new SendWatch<>();
+    private final boolean pollsAlwaysWait;
     private final long readWaitNanos;
     private final long statisticsWaitNanos;
     private final LongSupplier stalledNanos;
 
     /** @param stalledNanos how long the current commit has been running; {@link Long#MAX_VALUE} if the database is known to be unavailable */
-    public UnappliedSends(Duration readWait, Duration statisticsWait, LongSupplier stalledNanos) {
-        this.readWaitNanos = readWait.toNanos();
-        this.statisticsWaitNanos = statisticsWait.toNanos();
+    public UnappliedSends(EngineSettings settings, LongSupplier stalledNanos) {
+        this.pollsAlwaysWait = settings.pollsAlwaysWait();
+        this.readWaitNanos = settings.sendWait().toNanos();
+        this.statisticsWaitNanos = settings.statisticsWait().toNanos();
         this.stalledNanos = stalledNanos;
     }
 
     /** One send, from before it is queued until it has been applied or has failed. */
     public final class Send {
         private final Message message;
-        private final String clientName;
         private final long submittedNanos = System.nanoTime();
         private final long senderThreadId = Thread.currentThread().getId();
         private final CompletableFuture<Boolean> finished = new CompletableFuture<>();
         private volatile long[] endpointIds;
         private volatile long answeredNanos = submittedNanos;
 
-        /** The loops that hold it, and so do not wait for it. */
-        private volatile List<PollLoop> holders = List.of();
-
-        private Send(Message message, String clientName, long[] endpointIds) {
+        private Send(Message message, long[] endpointIds) {
             this.message = message;
-            this.clientName = clientName;
             this.endpointIds = endpointIds;
-        }
-
-        /** If so, answer its sender only after {@link #released}. */
-        public boolean isHeld() {
-            return !holders.isEmpty() && holders.stream().anyMatch(loop -> loop.delays(clientName));
-        }
-
-        /** Call it once a held send has been admitted. The result completes on a thread that must not block. */
-        public CompletableFuture<Boolean> released() {
-            CompletableFuture<Boolean> due = finished.copy();
-            hold.afterLongestDelay(() -> {
-                answeredNanos = System.nanoTime();
-                holders = List.of();
-                due.complete(true);
-            });
-            return due;
         }
 
         /** Replaces the forecast of a send that had to wait for the committer. Call it before the sender is answered. */
@@ -123,13 +104,13 @@ public final class UnappliedSends {
     }
 
     /** Registers a send that is about to be queued, with the endpoints to which it is expected to go. */
-    public Send add(Message message, String clientName, long[] endpointIds) {
-        Send send = new Send(message, clientName, endpointIds);
-        send.holders = hold.holders(send);
+    public Send add(Message message, long[] endpointIds) {
+        Send send = new Send(message, endpointIds);
         if (message.priority() != Message.DEFAULT_PRIORITY) {
             prioritized.incrementAndGet();
         }
         sends.add(send);
+        watch.sent(send);
         return send;
     }
 
@@ -153,41 +134,51 @@ public final class UnappliedSends {
         return found;
     }
 
+    /** Waits for the matching sends that began before a moment. */
+    void await(long startNanos, Predicate<Send> filter) {
+        await(startNanos, filter, readWaitNanos);
+    }
+
     /** Waits before a read of the replay log. */
     public void awaitAll() {
-        await(ReadStart.nanos(), send -> true, readWaitNanos);
+        await(ReadStart.nanos(), send -> true);
     }
 
     /** Waits before a read of snapshots or recent messages. */
     public void awaitTopics(long startNanos, Predicate<TopicName> topics) {
-        await(startNanos, send -> send.isOn(topics), readWaitNanos);
+        await(startNanos, send -> send.isOn(topics));
     }
 
-    /** Waits before a live subscriber's receive looks again. */
-    public void awaitTopics(long startNanos, Predicate<TopicName> topics, PollLoop loop, String clientName) {
-        awaitForReceive(startNanos, send -> send.isOn(topics), loop, clientName);
+    /** Like {@link #awaitForReceive}, for a live subscriber. */
+    public boolean awaitTopics(long startNanos, Predicate<TopicName> topics, PollLoop loop, boolean isRemote) {
+        return awaitForReceive(startNanos, send -> send.isOn(topics), loop, isRemote);
     }
 
     /**
-     * Waits before a receive looks again.
+     * Waits before a receive looks again. Returns false if the receive must end its loop instead.
      *
      * @param filter also runs on senders' threads
-     * @param clientName the receiver's, if its sends can return before the broker has answered them; otherwise empty. A hold cannot stop
-     *     those, so the receiver must wait for them. They are held only if they go on while it waits
+     * @param isRemote whether the receive runs on a pool of the broker, where a shared thread means nothing
      */
-    void awaitForReceive(long startNanos, Predicate<Send> filter, PollLoop loop, String clientName) {
-        List<Send> earlier = before(startNanos, send -> !send.holders.contains(loop) && filter.test(send));
-        if (earlier.isEmpty()) {
-            return;
+    boolean awaitForReceive(long startNanos, Predicate<Send> filter, PollLoop loop, boolean isRemote) {
+        List<Send> earlier = before(startNanos, filter);
+        boolean mustSeeAll = pollsAlwaysWait || (!isRemote && earlier.stream().anyMatch(Send::isOfCallingThread));
+        if (!earlier.isEmpty() && !mustSeeAll && goesOn(startNanos, earlier, filter, loop)) {
+            return false;
         }
         earlier.forEach(Send::await);
-        Predicate<Send> isOwn = send -> !clientName.isEmpty() && send.clientName.equals(clientName);
-        boolean holdsOwn = !clientName.isEmpty()
-                && sends.stream()
-                        .anyMatch(
-                                send -> send.submittedNanos - startNanos > 0 && isOwn.test(send) && filter.test(send));
-        long latencyNanos = System.nanoTime() - earlier.get(0).submittedNanos;
-        loop.waited(hold.of(loop, holdsOwn ? filter : isOwn.negate().and(filter), latencyNanos), clientName);
+        return true;
+    }
+
+    private boolean goesOn(long startNanos, List<Send> earlier, Predicate<Send> filter, PollLoop loop) {
+        long oldestNanos = earlier.get(0).submittedNanos;
+        if (!loop.looks(startNanos, oldestNanos, earlier.get(earlier.size() - 1).submittedNanos)) {
+            return false;
+        }
+        Predicate<Send> isLater = send -> send.submittedNanos - startNanos > 0 && filter.test(send);
+        return sends.stream().anyMatch(isLater)
+                || watch.goesOn(
+                        loop, oldestNanos, isLater, () -> earlier.stream().allMatch(Send::await));
     }
 
     public void awaitForStatistics() {

@@ -404,12 +404,17 @@ public final class EngineVpn implements VpnSpi {
     }
 
     @Override
-    public void awaitSends(TopicFilter topics, long startNanos, PollLoop loop) {
+    public boolean awaitSends(TopicFilter topics, long startNanos, PollLoop loop) {
         VpnEpoch epoch = scope.vpn().epochOrNull();
-        if (epoch != null) {
-            epoch.core().sends().awaitTopics(startNanos, topics::matches, loop, client.name());
-            epoch.live().catchUp();
+        if (epoch == null) {
+            return true;
         }
+        boolean isRemote = !client.name().isEmpty();
+        if (!epoch.core().sends().awaitTopics(startNanos, topics::matches, loop, isRemote)) {
+            return false;
+        }
+        epoch.live().catchUp();
+        return true;
     }
 
     @Override

@@ -90,19 +90,18 @@ public final class Publishing {
             undecided.remove(work.messages());
             forecast.release(claim);
         };
-        UnappliedSends.Send send = unit.isAnsweredAtAdmission()
-                        && !work.messages().isEmpty()
-                ? core.sends()
-                        .add(work.messages().get(0).message(), work.recorder().clientName(), claim.endpointIds())
-                : null;
+        UnappliedSends.Send send =
+                unit.isAnsweredAtAdmission() && !work.messages().isEmpty()
+                        ? core.sends().add(work.messages().get(0).message(), claim.endpointIds())
+                        : null;
         UnitOperation operation = new UnitOperation(work, unit, send, onDecided, acceptor, core.timeoutMillis());
         OptionalLong version = claim.admissibleAtVersion();
         if (version.isPresent() && core.intake().offerAnswered(operation, version.getAsLong())) {
             work.settled(ADMITTED);
-            return HeldAnswer.ifHeld(PendingOutcome.of(ADMITTED), send);
+            return PendingOutcome.of(ADMITTED);
         }
         offer.accept(operation);
-        return HeldAnswer.ifHeld(operation, send);
+        return operation;
     }
 
     PendingOutcome importAll(

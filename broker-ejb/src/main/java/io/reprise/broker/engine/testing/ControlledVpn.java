@@ -206,8 +206,8 @@ record ControlledVpn(VpnSpi vpn, CallScope scope, ControlledClock clock, Faults 
     }
 
     @Override
-    public void awaitSends(TopicFilter topics, long startNanos, PollLoop loop) {
-        vpn.awaitSends(topics, startNanos, loop);
+    public boolean awaitSends(TopicFilter topics, long startNanos, PollLoop loop) {
+        return vpn.awaitSends(topics, startNanos, loop);
     }
 
     @Override

@@ -59,6 +59,7 @@ class ConfigurationTest {
                 entry("reprise.engine.maxFailurePause", "11"),
                 entry("reprise.engine.stuckDeliveryAge", "1200"),
                 entry("reprise.engine.detailSamples", "900"),
+                entry("reprise.engine.pollsAlwaysWait", "true"),
                 entry("reprise.engine.idleTransaction", "6")));
 
         assertThat(EngineSettings.from(configuration, "n"))
@@ -80,6 +81,7 @@ class ConfigurationTest {
                         Duration.ofMillis(11),
                         Duration.ofMillis(1_200),
                         900,
+                        true,
                         Duration.ofSeconds(2)));
         assertThat(DatabaseOptions.from(configuration))
                 .isEqualTo(new DatabaseOptions(
@@ -202,6 +204,7 @@ class ConfigurationTest {
                 "reprise.engine.stuckDeliveryAge",
                 "reprise.engine.detailSamples",
                 "reprise.engine.maxFailurePause",
+                "reprise.engine.pollsAlwaysWait",
                 "reprise.engine.maxPublisherIds",
                 "reprise.upgrade.hold");
 

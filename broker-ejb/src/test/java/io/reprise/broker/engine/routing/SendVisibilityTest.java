@@ -14,6 +14,7 @@ import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
@@ -63,6 +64,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
@@ -72,6 +75,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -309,8 +313,7 @@ class SendVisibilityTest {
             whileSending(api, message(), () -> {
                 for (int loop = 0; loop < 3; loop++) {
                     send(api, SENT, message().text("own"));
-                    List<String> received = Stream.generate(
-                                    () -> timed ? session.receive(Duration.ofNanos(1)) : session.receiveNow())
+                    List<String> received = Stream.generate(() -> poll(session, timed))
                             .takeWhile(Objects::nonNull)
                             .map(TestVpn::text)
                             .toList();
@@ -324,7 +327,7 @@ class SendVisibilityTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void eachPollGetsTheMessageThatASteadySenderHasAnnounced(boolean timed) {
+    void aPollThatAlwaysWaitsGetsTheMessageThatASteadySenderHasAnnounced(boolean timed) {
         Consumer<Broker> test = api -> {
             DeliverySession session = consume(api);
             List<CountDownLatch> returned = Stream.generate(() -> new CountDownLatch(1))
@@ -334,61 +337,94 @@ class SendVisibilityTest {
             whileSending(api, message(), index -> returned.get(index).countDown(), () -> {
                 for (int i = 0; i < 40; i++) {
                     Latches.await(returned.get(i));
-                    assertThat(timed ? session.receive(Duration.ofNanos(1)) : session.receiveNow())
-                            .as("poll %d", i)
-                            .isNotNull();
+                    assertThat(poll(session, timed)).as("poll %d", i).isNotNull();
                 }
             });
         };
-        onOneServer(test);
-        onOtherNode(test);
+        onOneServer(true, (api, store) -> test.accept(api));
+        onOtherNode(true, test);
     }
 
-    /** Each send begins while the consumer works on the message before, so none begins while a poll waits. */
+    /** Each send begins while the consumer works on the message before, so none begins during a commit. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aLoopOfPollsEndsBesideASenderThatIsSlowerThanTheDisk(boolean timed) {
         Consumer<Broker> test = api -> {
             DeliverySession session = consume(api);
-            CompletableFuture<Void> sent = CompletableFuture.completedFuture(null);
-            send(api, 1, message());
-            int received = 0;
-            while (received < 500 && (timed ? session.receive(Duration.ofNanos(1)) : session.receiveNow()) != null) {
-                received++;
-                sent = sent.thenRunAsync(() -> send(api, 1, message()));
-                LockSupport.parkNanos(SLOW_DISK.toNanos() / 2);
-            }
-            sent.join();
+            ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+            try {
+                var unused = timer.scheduleAtFixedRate(
+                        () -> send(api, 1, message()), 0, 3 * SLOW_DISK.toNanos(), TimeUnit.NANOSECONDS);
+                TestVpn.next(session);
+                int received = 0;
+                do {
+                    LockSupport.parkNanos(5 * SLOW_DISK.toNanos() / 2);
+                } while (poll(session, timed) != null && ++received < 200);
 
-            assertThat(received).isLessThan(500);
+                assertThat(received).isLessThan(200);
+            } finally {
+                timer.shutdown();
+                InMemoryCluster.soon().until(timer::isTerminated);
+            }
         };
+        onOneServer(test);
+        onOtherNode(test);
+    }
+
+    /** Spring's {@code JmsTemplate} receives in this way. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLoopThatOpensAConsumerForEachPollEndsBesideASteadySender(boolean timed) {
+        Consumer<Broker> test = api -> whileSending(
+                api,
+                message(),
+                () -> count(() -> {
+                    try (Flow flow = vpn(api).bind(selecting(""));
+                            DeliverySession session = flow.openSession()) {
+                        Delivery next = poll(session, timed);
+                        if (next != null) {
+                            vpn(api).submit(WorkUnit.acknowledging(next));
+                        }
+                        return next;
+                    }
+                }));
         onOneServer(test);
         onOtherNode(test);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aHeldSendReturnsWhileTheDatabaseHangs(boolean timed) {
-        BiConsumer<Broker, InMemoryVpnStore> test = (api, store) -> {
+    void noSendWaitsForAConsumerThatHasCaughtUp(boolean timed) {
+        onOneServer(api -> {
             DeliverySession session = consume(api);
-            for (int i = 0; i < 2; i++) {
-                send(api, 1, message());
-                assertThat(timed ? session.receive(Duration.ofNanos(1)) : session.receiveNow())
-                        .isNotNull();
-            }
+            for (int i = 0; i < 5; i++) {
+                CompletableFuture<CommitOutcome> answer = new CompletableFuture<>();
 
-            store.beginOutage();
-            try {
-                assertThat(CompletableFuture.runAsync(() -> send(api, SENT, message())))
-                        .succeedsWithin(TestVpn.SOON);
-            } finally {
-                store.endOutage();
-            }
+                vpn(api).submit(WorkUnit.sending(message().build())).whenDecided(Runnable::run, answer::complete);
 
-            assertThat(count(session::receiveNow)).isEqualTo(SENT);
-        };
-        onOneServer(test);
-        onOtherNode(test);
+                assertThat(answer).as("send %d", i).isCompleted();
+                assertThat(poll(session, timed)).isNotNull();
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void eachPollSeesItsOwnThreadsSendBesideASteadySender(boolean timed) {
+        onOneServer(api -> {
+            DeliverySession session = consume(api);
+
+            whileSending(api, message(), () -> {
+                for (int i = 0; i < 6; i++) {
+                    send(api, 1, message().text("own"));
+                    Delivery next;
+                    do {
+                        next = poll(session, timed);
+                        assertThat(next).as("round %d", i).isNotNull();
+                    } while (!TestVpn.text(next).equals("own"));
+                }
+            });
+        });
     }
 
     @Test
@@ -413,18 +449,31 @@ class SendVisibilityTest {
         });
     }
 
-    @Test
-    void eachPollOfALoopSeesAnotherThreadsSendOnceThatHasStopped() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void eachPollSeesASenderThatHasStoppedWhileOthersSendElsewhere(boolean timed) {
         Consumer<Broker> test = api -> {
+            administration(api).createEndpoint(QUEUE, "other", queue(), TestVpn.filters("other"));
             DeliverySession session = consume(api);
-            for (int i = 0; i < SENT; i++) {
-                CompletableFuture.runAsync(() -> send(api, 1, message())).join();
+            MessageBuilder elsewhere = Message.to(TopicName.of("other"))
+                    .deliveryMode(DeliveryMode.NON_PERSISTENT)
+                    .text("m");
 
-                assertThat(session.receiveNow()).isNotNull();
-            }
+            whileSending(api, elsewhere, () -> {
+                for (int i = 0; i < 6; i++) {
+                    CompletableFuture.runAsync(() -> send(api, 1, message())).join();
+                    LockSupport.parkNanos(SLOW_DISK.toNanos() / 10);
+
+                    assertThat(poll(session, timed)).as("poll %d", i).isNotNull();
+                }
+            });
         };
         onOneServer(test);
         onOtherNode(test);
+    }
+
+    private static @Nullable Delivery poll(DeliverySession session, boolean timed) {
+        return timed ? session.receive(Duration.ofNanos(1)) : session.receiveNow();
     }
 
     private static void whileSending(Broker api, MessageBuilder message, Runnable reader) {
@@ -604,20 +653,26 @@ class SendVisibilityTest {
     }
 
     private static void onOneServer(BiConsumer<Broker, InMemoryVpnStore> test) {
-        try (InMemoryBroker broker =
-                InMemoryBroker.start(InstantSource.system(), settings -> settings.withSendWait(NO_LIMIT))) {
+        onOneServer(false, test);
+    }
+
+    private static void onOneServer(boolean pollsAlwaysWait, BiConsumer<Broker, InMemoryVpnStore> test) {
+        try (InMemoryBroker broker = InMemoryBroker.start(
+                InstantSource.system(),
+                settings -> settings.withSendWait(NO_LIMIT).withPollsAlwaysWait(pollsAlwaysWait))) {
             run(test, broker.api(), broker.store(Broker.DEFAULT_VPN));
         }
     }
 
     private static void onOtherNode(Consumer<Broker> test) {
-        onOtherNode((api, store) -> test.accept(api));
+        onOtherNode(false, test);
     }
 
-    private static void onOtherNode(BiConsumer<Broker, InMemoryVpnStore> test) {
-        try (InMemoryCluster cluster = InMemoryCluster.start(2, settings -> settings.withSendWait(NO_LIMIT))) {
+    private static void onOtherNode(boolean pollsAlwaysWait, Consumer<Broker> test) {
+        try (InMemoryCluster cluster = InMemoryCluster.start(
+                2, settings -> settings.withSendWait(NO_LIMIT).withPollsAlwaysWait(pollsAlwaysWait))) {
             InMemoryCluster.Node other = cluster.node(cluster.node(0).owns(Broker.DEFAULT_VPN) ? 1 : 0);
-            run(test, other.api(), cluster.catalog().store(Broker.DEFAULT_VPN));
+            run((api, store) -> test.accept(api), other.api(), cluster.catalog().store(Broker.DEFAULT_VPN));
         }
     }
 

@@ -89,8 +89,9 @@ public interface VpnSpi extends DeliverySettler {
      * Does nothing while the VPN is unavailable.
      *
      * @param startNanos see {@link io.reprise.broker.model.spi.consumer.Receive}
+     * @return false if the receive must return null, to end its loop
      */
-    void awaitSends(TopicFilter topics, long startNanos, PollLoop loop);
+    boolean awaitSends(TopicFilter topics, long startNanos, PollLoop loop);
 
     /** Returns the store of large bodies, for a {@link BodyUpload}. May wait for the VPN to have an owner. */
     BodyStoreSpi bodies();

@@ -18,8 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class LiveFlow implements ConsumerFlow {
     private final InstantSource clock;
     private final LiveSource source;
-    private final ObjLongConsumer<PollLoop> awaitSends;
+    private final BiPredicate<PollLoop, Long> awaitSends;
     private final FailedChanges failedChanges;
     /** Lets one thread poll at a time, and guards the source and the released deliveries. */
     private final Object pollLock = new Object();
@@ -45,7 +45,7 @@ public final class LiveFlow implements ConsumerFlow {
 
     private LiveFlow(
             Function<Runnable, LiveSource> subscribe,
-            ObjLongConsumer<PollLoop> awaitSends,
+            BiPredicate<PollLoop, Long> awaitSends,
             FailedChanges failedChanges,
             InstantSource clock) {
         this.awaitSends = awaitSends;
@@ -147,10 +147,8 @@ public final class LiveFlow implements ConsumerFlow {
     }
 
     /** See {@link VpnSpi#awaitSends}. */
-    void awaitSends(long startNanos, PollLoop loop) {
-        if (!isFinished()) {
-            awaitSends.accept(loop, startNanos);
-        }
+    boolean awaitSends(long startNanos, PollLoop loop) {
+        return isFinished() || awaitSends.test(loop, startNanos);
     }
 
     /** Skips expired messages. */

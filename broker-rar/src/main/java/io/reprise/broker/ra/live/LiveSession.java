@@ -39,8 +39,7 @@ final class LiveSession implements ConsumerSession {
     }
 
     private @Nullable Delivery takeAfterSends(long startNanos) {
-        flow.awaitSends(startNanos, pollLoop);
-        return takeNext();
+        return flow.awaitSends(startNanos, pollLoop) ? takeNext() : null;
     }
 
     private @Nullable Delivery takeNext() {

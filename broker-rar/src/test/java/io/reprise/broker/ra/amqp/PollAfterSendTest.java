@@ -58,7 +58,7 @@ class PollAfterSendTest extends AmqpFixture {
         assertThat(poll(consumer::receiveNoWait)).isEqualTo(3);
     }
 
-    /** Its sends return before the broker has answered them, so no hold can delay them. */
+    /** Its sends return before the broker has answered them. */
     @ParameterizedTest
     @ValueSource(strings = {"news", "news?topicDelivery=direct"})
     void aRemoteClientGetsEachOfItsOwnMessages(String address) {

@@ -56,6 +56,9 @@ final class HostedSession {
     /** Whether the consumer goes on waiting after a drain, instead of reporting an empty endpoint to its application. */
     private volatile boolean waits;
 
+    /** Whether the consumer's receive has timed out, and asks once more. */
+    private volatile boolean isLastTake;
+
     /** When the latest request arrived. */
     private volatile long creditNanos;
 
@@ -82,6 +85,7 @@ final class HostedSession {
         setDrain(Codecs.FLAG.read(frame));
         prefetchOnAck = Codecs.FLAG.read(frame);
         waits = Codecs.FLAG.read(frame);
+        isLastTake = frame.remaining() > 0 && Codecs.FLAG.read(frame);
         BeanCommit.requestedOverLink(session, prefetchOnAck);
         resume();
     }
@@ -183,11 +187,7 @@ final class HostedSession {
     private boolean sendNext(long current, boolean draining) {
         Delivery next;
         try {
-            BooleanSupplier revoked = () -> current != generation;
-            next = session.takeNow(
-                    draining && !waits
-                            ? new Receive(creditNanos, (ConsumerSession.Poll) revoked::getAsBoolean)
-                            : revoked);
+            next = session.takeNow(timeOut(() -> current != generation, draining));
         } catch (RuntimeException e) {
             ifCurrent(current, () -> readFailed(e));
             return false;
@@ -200,6 +200,15 @@ final class HostedSession {
             ifCurrent(current, draining ? this::drained : this::idle);
         }
         return next != null;
+    }
+
+    private BooleanSupplier timeOut(BooleanSupplier revoked, boolean draining) {
+        if (draining && !waits) {
+            return new Receive(creditNanos, (ConsumerSession.Poll) revoked::getAsBoolean);
+        }
+        return draining && isLastTake
+                ? new Receive(creditNanos, (ConsumerSession.LastTake) revoked::getAsBoolean)
+                : revoked;
     }
 
     private synchronized void ifCurrent(long current, Runnable action) {

@@ -8,7 +8,6 @@ import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
-import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.spi.consumer.Receive;
 import io.reprise.broker.model.spi.consumer.RemoteSession;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
@@ -21,7 +20,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +40,6 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     private final boolean remote;
     private final @Nullable MemoryAccount memory;
     private final SessionInbox inbox;
-    private final PollLoop pollLoop = new PollLoop();
     private final Map<Long, DeliveryCopy> unsettled = new HashMap<>();
     private boolean closed;
 
@@ -60,6 +57,9 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
 
     /** False if the latest take was a {@link Poll}. */
     private boolean waits;
+
+    /** Whether the current take is the {@link LastTake} of a receive that has timed out. */
+    private boolean isLastTake;
 
     /** How many messages the latest request asked for, and how many of them have been taken. */
     private int requested;
@@ -101,7 +101,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         if (credit == 0) {
             withdraw();
         } else if (!isEnded() && lastNotice != Notice.DRAINED && !inbox.hasGranted(credit, drain)) {
-            inbox.grant(credit, drain, false, false);
+            inbox.grant(credit, drain, false, false, false);
         }
     }
 
@@ -137,24 +137,19 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         OptionalLong start = remote ? OptionalLong.empty() : Receive.startOf(timedOut);
         boolean polls = Receive.isPoll(timedOut) && !start.equals(servedReceive);
         Delivery next = takeNow(timedOut, polls);
-        if (next == null && start.isPresent() && !polls) {
-            next = takeAfterSends(start.getAsLong(), () -> takeNow(timedOut, false));
+        if (next == null && start.isPresent() && !polls && hasWaitedForSends(start.getAsLong())) {
+            next = takeNow(timedOut, false);
         }
         if (next != null) {
             servedReceive = start;
         }
-        return start.isPresent() ? pollLoop.took(start.getAsLong(), next) : next;
+        return next;
     }
 
-    /** Asks the owner again only after a wait, because that costs a round trip. */
-    private @Nullable Delivery takeAfterSends(long startNanos, Supplier<@Nullable Delivery> take) {
-        if (isEnded() || Thread.currentThread().isInterrupted()) {
-            return null;
-        }
-        // This node does not know the endpoint's subscriptions.
-        return SendBarrier.of(owner.link()).awaitForReceive(startNanos, topic -> true, pollLoop, "")
-                ? take.get()
-                : null;
+    private boolean hasWaitedForSends(long startNanos) {
+        return !isEnded()
+                && !Thread.currentThread().isInterrupted()
+                && SendBarrier.of(owner.link()).awaitForRead(startNanos);
     }
 
     /** After a time-out the poll stays open, and its answer wakes the consumer. */
@@ -192,34 +187,36 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         return false;
     }
 
+    /** Only the owner knows which sends concern the endpoint. After a time-out it is asked once more, if this node has sent lately. */
     @Override
     public @Nullable Delivery take(Duration timeout) {
-        long startNanos = System.nanoTime();
-        Delivery next = takeWithin(timeout);
-        if (next == null && !readsAhead()) {
-            next = takeAfterSends(startNanos, () -> takeWithin(Duration.ofNanos(1)));
+        long sendWaitNanos = SendBarrier.of(owner.link()).waitAtOwner().toNanos();
+        synchronized (this) {
+            long deadlineNanos = System.nanoTime() + timeout.toNanos();
+            waits = !timeout.isZero();
+            long pollNanos = Math.max(MIN_POLL_NANOS, waits ? timeout.toNanos() : sendWaitNanos);
+            boolean isAnswered = !prefetchOnAck && awaitArrival(Request.POLL, System.nanoTime() + pollNanos);
+            Delivery next = next();
+            while (next == null && awaitArrival(Request.WAIT, deadlineNanos)) {
+                next = next();
+            }
+            if (next == null && isAnswered && waits && sendWaitNanos > timeout.toNanos()) {
+                next = takeLast(sendWaitNanos);
+            }
+            if (next == null && !prefetchOnAck && wakeUp == null) {
+                withdraw();
+            }
+            return next;
         }
-        return pollLoop.took(startNanos, next);
     }
 
-    private synchronized boolean readsAhead() {
-        return prefetchOnAck;
-    }
-
-    private synchronized @Nullable Delivery takeWithin(Duration timeout) {
-        long deadlineNanos = System.nanoTime() + timeout.toNanos();
-        waits = !timeout.isZero();
-        if (!prefetchOnAck) {
-            awaitArrival(Request.POLL, System.nanoTime() + Math.max(MIN_POLL_NANOS, timeout.toNanos()));
+    private @Nullable Delivery takeLast(long limitNanos) {
+        isLastTake = true;
+        try {
+            return awaitArrival(Request.POLL, System.nanoTime() + limitNanos) ? next() : null;
+        } finally {
+            isLastTake = false;
         }
-        Delivery next = next();
-        while (next == null && awaitArrival(Request.WAIT, deadlineNanos)) {
-            next = next();
-        }
-        if (next == null && !prefetchOnAck && wakeUp == null) {
-            withdraw();
-        }
-        return next;
     }
 
     private boolean awaitArrival(Request wanted, long deadlineNanos) {
@@ -245,7 +242,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
             request = wanted;
             requested = messages;
             takenCount = 0;
-            inbox.grant(messages, wanted == Request.POLL, prefetchOnAck, waits);
+            inbox.grant(messages, wanted == Request.POLL, prefetchOnAck, waits, isLastTake);
         }
     }
 

@@ -240,21 +240,22 @@ record RoutedVpn(
 
     /** The owner answers a read of snapshots only after it has signalled the subscribers of earlier messages. */
     @Override
-    public void awaitSends(TopicFilter topics, long startNanos, PollLoop loop) {
+    public boolean awaitSends(TopicFilter topics, long startNanos, PollLoop loop) {
         if (!(vpn.route().target() instanceof Target.Remote owner)) {
-            local.awaitSends(topics, startNanos, loop);
-        } else if (SendBarrier.of(owner.link())
-                .awaitForReceive(
-                        startNanos,
-                        topic -> !topic.isQueueTopic() && topics.matches(topic),
-                        loop,
-                        Objects.requireNonNullElse(clientName, ""))) {
+            return local.awaitSends(topics, startNanos, loop);
+        }
+        SendBarrier barrier = SendBarrier.of(owner.link());
+        if (barrier.endsLoop(startNanos, topic -> !topic.isQueueTopic() && topics.matches(topic), loop)) {
+            return false;
+        }
+        if (barrier.awaitForRead(startNanos)) {
             try {
                 RoutedManagement.of(routes, name()).administration().snapshot("");
             } catch (BrokerException ownerHasLeft) {
                 // The subscription has ended with the link.
             }
         }
+        return true;
     }
 
     @Override

@@ -5,7 +5,7 @@ import io.reprise.broker.engine.cluster.LinkHandler;
 import io.reprise.broker.engine.cluster.SendBarrier;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.engine.configuration.EngineSettings;
-import io.reprise.broker.engine.deliver.SendHold;
+import io.reprise.broker.engine.deliver.SendWatch;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.consumer.PollLoop;
@@ -20,11 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The sender's end of a link. It learns that the owner has applied its admitted sends by committing an empty work unit, which cannot
- * overtake them and stores nothing. It sends such a <em>probe</em> for a held send, and one at a time for all readers. Guarded by its monitor.
+ * overtake them and stores nothing. It sends one such <em>probe</em> at a time, for all readers. Guarded by its monitor.
  */
 final class AdmittedSends implements LinkHandler, SendBarrier {
-    private static final CompletableFuture<Boolean> ANSWER_NOW = CompletableFuture.completedFuture(true);
-
     private final Link link;
     private final EngineSettings settings;
 
@@ -34,60 +32,49 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     /** Like {@link #unprobedSinceNanos}, for the sends that the open probe covers; null if none is open. */
     private @Nullable Long probedSinceNanos;
 
-    private final SendHold<Send> hold = new SendHold<>(System::nanoTime);
+    private final SendWatch<TopicName> watch = new SendWatch<>();
 
+    private @Nullable Long latestAdmittedNanos;
     private long probeStartNanos;
     private @Nullable Long probeEndNanos;
-    private long probeLatencyNanos;
-
-    private record Send(String clientName, TopicName topic) {}
 
     AdmittedSends(Link link, EngineSettings settings) {
         this.link = link;
         this.settings = settings;
     }
 
-    /** Call it when the owner has admitted a send, and answer the sender when the result completes. */
-    CompletableFuture<Boolean> admitted(String clientName, TopicName topic) {
-        List<PollLoop> holders = hold.holders(new Send(clientName, topic));
-        if (holders.isEmpty()) {
-            noteUnprobed();
-        }
-        if (holders.stream().noneMatch(loop -> loop.delays(clientName))) {
-            return ANSWER_NOW;
-        }
-        CompletableFuture<Boolean> due = probe().handle((answer, failure) -> true);
-        hold.afterLongestDelay(() -> {
-            if (!due.isDone()) {
-                noteUnprobed();
-                due.complete(true);
+    /** Call it when the owner has admitted a send, before the sender is answered. */
+    void admitted(TopicName topic) {
+        synchronized (this) {
+            latestAdmittedNanos = System.nanoTime();
+            if (unprobedSinceNanos == null) {
+                unprobedSinceNanos = latestAdmittedNanos;
             }
-        });
-        return due;
-    }
-
-    private synchronized void noteUnprobed() {
-        if (unprobedSinceNanos == null) {
-            unprobedSinceNanos = System.nanoTime();
         }
+        watch.sent(topic);
     }
 
     @Override
-    public boolean awaitForReceive(long startNanos, Predicate<TopicName> topics, PollLoop loop, String clientName) {
-        boolean hasWaited = awaitForRead(startNanos);
-        if (hasWaited) {
-            loop.waited(holdFor(topics, loop, clientName), clientName);
-        }
-        return hasWaited;
+    public boolean endsLoop(long startNanos, Predicate<TopicName> topics, PollLoop loop) {
+        Long oldestNanos = oldestNanos();
+        // The latest send may be on another topic, so the oldest stands for all.
+        return !settings.pollsAlwaysWait()
+                && oldestNanos != null
+                && isBefore(oldestNanos, startNanos)
+                && loop.looks(startNanos, oldestNanos, oldestNanos)
+                && watch.goesOn(loop, oldestNanos, topics, () -> awaitForRead(startNanos));
     }
 
-    private synchronized PollLoop.Hold holdFor(Predicate<TopicName> topics, PollLoop loop, String clientName) {
-        boolean holdsOwn = clientName.isEmpty() || unprobedSinceNanos != null;
-        return hold.of(
-                loop,
-                send -> topics.test(send.topic())
-                        && (holdsOwn || !send.clientName().equals(clientName)),
-                probeLatencyNanos);
+    private synchronized @Nullable Long oldestNanos() {
+        return probedSinceNanos != null ? probedSinceNanos : unprobedSinceNanos;
+    }
+
+    @Override
+    public synchronized Duration waitAtOwner() {
+        Duration limit = settings.sendWait();
+        return latestAdmittedNanos != null && System.nanoTime() - latestAdmittedNanos < limit.toNanos()
+                ? limit
+                : Duration.ZERO;
     }
 
     @Override
@@ -137,7 +124,6 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     private synchronized void endProbe() {
         probedSinceNanos = null;
         probeEndNanos = System.nanoTime();
-        probeLatencyNanos = probeEndNanos - probeStartNanos;
         notifyAll();
     }
 

@@ -15,7 +15,6 @@ import io.reprise.broker.model.publish.CommitOutcome.Unknown;
 import io.reprise.broker.model.spi.PendingOutcomeSpi;
 import io.reprise.broker.model.spi.VpnSpi;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -44,7 +43,7 @@ final class PendingSend implements PendingOutcomeSpi {
             if (target instanceof Target.Remote owner) {
                 var unused = owner.link()
                         .request(ServiceId.SEND, request.encode(owner.link(), acknowledged))
-                        .thenCompose(answer -> noteIfAdmitted(request.readAnswer(answer), owner.link()))
+                        .thenApply(answer -> noteIfAdmitted(request.readAnswer(answer), owner.link()))
                         .whenComplete((answer, failure) ->
                                 listener.accept(failure == null ? answer : outcomeOf(failure.getCause())));
             } else {
@@ -62,14 +61,12 @@ final class PendingSend implements PendingOutcomeSpi {
         }
     }
 
-    private CompletableFuture<CommitOutcome> noteIfAdmitted(CommitOutcome outcome, Link link) {
-        return outcome instanceof CommitOutcome.Admitted
-                ? link.handler(AdmittedSends.class)
-                        .admitted(
-                                Objects.requireNonNullElse(request.clientName(), ""),
-                                request.unit().publishes().get(0).topic())
-                        .thenApply(due -> outcome)
-                : CompletableFuture.completedFuture(outcome);
+    private CommitOutcome noteIfAdmitted(CommitOutcome outcome, Link link) {
+        if (outcome instanceof CommitOutcome.Admitted) {
+            link.handler(AdmittedSends.class)
+                    .admitted(request.unit().publishes().get(0).topic());
+        }
+        return outcome;
     }
 
     private static @Nullable CommitOutcome outcomeOf(@Nullable Throwable failure) {

@@ -16,8 +16,11 @@ public interface ConsumerSession extends AutoCloseable {
     /** Lets {@link #takeNow} search the whole backlog, for a receive that does not wait. */
     Poll NO_TIME_OUT = () -> false;
 
+    /** The time-out of a take after which the client's receive returns, with or without a message. */
+    interface LastTake extends BooleanSupplier {}
+
     /** The time-out of a take whose client would read null as an empty endpoint. It ends the pause after a failure. */
-    interface Poll extends BooleanSupplier {}
+    interface Poll extends LastTake {}
 
     /** Waits for the next message. Returns null on time-out, if the flow or session closes, or on an interrupt, which is preserved. */
     @Nullable

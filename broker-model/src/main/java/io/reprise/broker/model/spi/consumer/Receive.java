@@ -25,6 +25,15 @@ public record Receive(long startNanos, BooleanSupplier timedOut) implements Bool
 
     /** Whether the time-out is a {@link ConsumerSession.Poll}, or wraps one. */
     public static boolean isPoll(BooleanSupplier timedOut) {
-        return (timedOut instanceof Receive receive ? receive.timedOut : timedOut) instanceof ConsumerSession.Poll;
+        return unwrap(timedOut) instanceof ConsumerSession.Poll;
+    }
+
+    /** Whether the time-out is a {@link ConsumerSession.LastTake}, or wraps one. */
+    public static boolean isLast(BooleanSupplier timedOut) {
+        return unwrap(timedOut) instanceof ConsumerSession.LastTake;
+    }
+
+    private static BooleanSupplier unwrap(BooleanSupplier timedOut) {
+        return timedOut instanceof Receive receive ? receive.timedOut : timedOut;
     }
 }

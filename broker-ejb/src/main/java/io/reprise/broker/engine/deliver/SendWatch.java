@@ -1,0 +1,46 @@
+package io.reprise.broker.engine.deliver;
+
+import io.reprise.broker.model.spi.consumer.PollLoop;
+import io.reprise.broker.model.work.Uninterruptibly;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Shows a {@link PollLoop} that looks for a further send whether there is one [LOG.md L5]. It has one entry for each thread that is looking. Thread-safe.
+ *
+ * @param <S> what is known of a send
+ */
+public final class SendWatch<S> {
+    private final Map<CompletableFuture<Boolean>, Predicate<S>> looking = new ConcurrentHashMap<>();
+
+    /** Call it before a non-persistent send returns. Does not block. */
+    public void sent(S send) {
+        if (!looking.isEmpty()) {
+            looking.forEach((seen, filter) -> {
+                if (filter.test(send)) {
+                    seen.complete(true);
+                }
+            });
+        }
+    }
+
+    /**
+     * Waits for the earlier sends and a little longer, and returns whether a further send was made meanwhile.
+     *
+     * @param oldestNanos when the first of the earlier sends began
+     * @param filter runs on senders' threads
+     * @param awaitEarlier returns false if they take too long
+     */
+    public boolean goesOn(PollLoop loop, long oldestNanos, Predicate<S> filter, BooleanSupplier awaitEarlier) {
+        CompletableFuture<Boolean> seen = new CompletableFuture<>();
+        looking.put(seen, filter);
+        try {
+            return awaitEarlier.getAsBoolean() && Uninterruptibly.awaitDone(seen, loop.patienceNanos(oldestNanos));
+        } finally {
+            looking.remove(seen);
+        }
+    }
+}
