@@ -32,6 +32,21 @@ groups:
           description: "Check that service discovery lists the servers. If it does, run `reprise status`."
           manual: docs/monitoring.md#alert-rules-and-dashboard
 
+      # A scrape with details always has the count of failovers. A node of a release before 1.6 has no details to give.
+      - alert: RepriseDetailsMissing
+        expr: >-
+          group by (job) (
+            reprise_build_info{version!~"(0|1[.][0-5])[.].*"}
+            and on (job, instance) reprise_vpn_active == 1
+            unless on (job, instance) reprise_cluster_failovers_total
+          )
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The scrape job {{ $labels.job }} gets no details, so these rules miss growing backlogs, expiring messages and certificates."
+          description: "Add `params: {details: [all]}` to the job, and raise its sample_limit if it has one."
+          manual: docs/monitoring.md#size-of-a-scrape
+
       # A standby, or a cluster node that does not own the VPN, reports 0.
       - alert: RepriseVpnNotServed
         expr: max by (job, vpn) (reprise_vpn_active) == 0
@@ -167,7 +182,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "VPN {{ $labels.vpn }} has more endpoints in trouble than have metrics, so some raise no alert of their own."
-          description: "Run `reprise status`, and list the monitor API's `queues` with `sort=age`. To export more, raise reprise.engine.detailSamples."
+          description: "Run `reprise status`, and list the monitor API's `queues` with `sort=age`. If the scrape job lacks `params: {details: [all]}`, add that."
           manual: docs/monitoring.md#size-of-a-scrape
 
       - alert: RepriseNonDurableBacklog

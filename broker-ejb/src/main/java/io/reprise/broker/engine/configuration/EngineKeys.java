@@ -117,14 +117,6 @@ public final class EngineKeys {
             false,
             "Makes a receive wait for earlier non-persistent sends even in the middle of a loop whose sender goes on "
                     + "(docs/guarantees.md). A loop that receives until it gets null may then never end.");
-    public static final Attribute<Long> DETAIL_SAMPLES = number(
-            "reprise.engine.detailSamples",
-            "samples",
-            0,
-            1_000_000,
-            0,
-            "Room in a scrape for the details of endpoints and the histograms of beans (docs/monitoring.md). "
-                    + "0 derives a small budget from the size of the scrape.");
     public static final Attribute<Long> REPLAY_LOG_WAIT = number(
             "reprise.engine.replayLogWait",
             "ms",

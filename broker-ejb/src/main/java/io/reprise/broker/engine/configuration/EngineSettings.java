@@ -10,7 +10,6 @@ import java.util.concurrent.Executor;
  * @param node this server's name, which is reported to other servers that find it owning a VPN
  * @param memoryBytes the memory budget of the broker; 0 derives it from the heap
  * @param backlogMemoryBytes the heap that stored messages may take; 0 derives it from the heap
- * @param detailSamples the room in a scrape for details and histograms of beans; 0 derives it from the size of the scrape
  * @param sendWait how long a reader waits for a non-persistent send that has returned but is not stored yet. Only tests change it
  */
 public record EngineSettings(
@@ -30,7 +29,6 @@ public record EngineSettings(
         long backlogMemoryBytes,
         Duration maxFailurePause,
         Duration stuckDeliveryAge,
-        int detailSamples,
         boolean pollsAlwaysWait,
         Duration sendWait) {
     private static final long MIB = 1 << 20;
@@ -58,7 +56,6 @@ public record EngineSettings(
                 configuration.number(EngineKeys.BACKLOG_MEMORY) * MIB,
                 configuration.millis(EngineKeys.MAX_FAILURE_PAUSE),
                 configuration.millis(EngineKeys.STUCK_DELIVERY_AGE),
-                (int) configuration.number(EngineKeys.DETAIL_SAMPLES),
                 configuration.values().get(EngineKeys.POLLS_ALWAYS_WAIT),
                 SEND_WAIT);
     }

@@ -46,19 +46,16 @@ final class DetailBudget {
         this.allBeans = beans;
     }
 
-    /**
-     * @param configuredSamples 0 to derive the budget from the size of the scrape
-     * @param otherSamples the size of the scrape without the details and histograms
-     */
-    void distribute(int configuredSamples, int otherSamples) {
+    /** @param otherSamples the size of the scrape without the details and histograms */
+    void distribute(boolean wantsAll, int otherSamples) {
         int room = Math.floorMod(-otherSamples, ROUND_SAMPLES);
-        int budget = configuredSamples > 0 ? configuredSamples : Math.min(room, USUAL_SAMPLES);
+        int budget = wantsAll ? Integer.MAX_VALUE : Math.min(room, USUAL_SAMPLES);
         if (samplesOfEverything() <= budget) {
             samplesLeft = budget;
             endpoints.forEach(endpoint -> grant(endpoint, withZeros(endpoint)));
             grantedBeans.addAll(allBeans);
         } else {
-            grantByNeed(configuredSamples == 0 && otherSamples < ROUND_SAMPLES ? room : budget);
+            grantByNeed(otherSamples < ROUND_SAMPLES ? room : budget);
         }
     }
 

@@ -9,17 +9,16 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** The last part of a scrape: the series that the {@link DetailBudget} chooses, and the counts of those it leaves out. Used under the scrape lock. */
-record DetailMetrics(
-        Source<EndpointSeries> endpoints, Supplier<List<TimedActivation>> activations, int configuredSamples) {
+record DetailMetrics(Source<EndpointSeries> endpoints, Supplier<List<TimedActivation>> activations) {
     private static final int COUNTS_PER_VPN = 2;
 
-    MetricSnapshots scrape(int earlierSamples) {
+    MetricSnapshots scrape(boolean wantsAll, int earlierSamples) {
         List<EndpointSeries> vpns = new ArrayList<>();
         endpoints.forEach((vpn, series) -> vpns.add(series));
         DetailBudget budget = new DetailBudget(
                 vpns.stream().flatMap(series -> series.endpoints().stream()).toList(),
                 BeanMetrics.busiestFirst(activations.get()));
-        budget.distribute(configuredSamples, earlierSamples + COUNTS_PER_VPN * vpns.size());
+        budget.distribute(wantsAll, earlierSamples + COUNTS_PER_VPN * vpns.size());
 
         PrometheusRegistry registry = new PrometheusRegistry();
         EndpointSeries.registerDetails(registry, endpoints, budget);
@@ -39,7 +38,7 @@ record DetailMetrics(
         new VpnSeries<>(registry, omitted)
                 .gauge(
                         "reprise_details_omitted",
-                        "Endpoints and beans with details that are not 0, but had no room in this scrape; see reprise.engine.detailSamples.",
+                        "Endpoints and beans with details that are not 0, but had no room in this scrape; see docs/monitoring.md.",
                         count -> count);
     }
 }

@@ -23,6 +23,7 @@ import io.reprise.broker.model.spi.ThreadFailures;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.management.EventCode;
 import io.reprise.broker.model.spi.management.Events;
+import io.reprise.broker.model.spi.management.MetricDetails;
 import io.reprise.broker.model.spi.management.Retention;
 import io.reprise.broker.model.spi.management.TimedActivation;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
@@ -30,6 +31,7 @@ import io.reprise.broker.model.spi.wire.WireRegistry;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -43,15 +45,19 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
- * The engine's Prometheus metrics, in one registry per broker; see docs/reference/metrics.md. They use base units, and
+ * The engine's Prometheus metrics, for one broker; see docs/reference/metrics.md. They use base units, and
  * are labelled by VPN but never by topic. The commit thread records values, and the scraping thread reads them.
  */
 public final class EngineMetrics {
     private final PrometheusRegistry registry = new PrometheusRegistry();
+
+    /** The series of release 1.6 that need no budget. A scrape job of an earlier release may have no room for a series more. */
+    private final PrometheusRegistry additions = new PrometheusRegistry();
+
     private final VpnHistograms histograms = new VpnHistograms(registry);
     private final List<ScrapeCache<?>> caches = new CopyOnWriteArrayList<>();
     private final Object scrapeLock = new Object();
-    private volatile DetailMetrics details = new DetailMetrics(sink -> {}, List::of, 0);
+    private volatile DetailMetrics details = new DetailMetrics(sink -> {}, List::of);
 
     /** Supplies a value for each VPN during a scrape. */
     public interface Source<T> {
@@ -93,18 +99,16 @@ public final class EngineMetrics {
                 .register(registry);
     }
 
-    /** @param detailSamples the budget for the endpoints' details and the beans' histograms; 0 derives it from the size of the scrape */
-    public void registerEndpointsAndBeans(
-            Source<EndpointSeries> source, Supplier<List<TimedActivation>> activations, int detailSamples) {
+    public void registerEndpointsAndBeans(Source<EndpointSeries> source, Supplier<List<TimedActivation>> activations) {
         Source<EndpointSeries> cached = cachePerScrape(source);
-        details = new DetailMetrics(cached, activations, detailSamples);
+        details = new DetailMetrics(cached, activations);
         EndpointSeries.register(registry, cached);
         series(cached)
                 .gauge(
                         "reprise_endpoints_omitted",
                         "Durable endpoints beyond the limit of per-endpoint series.",
                         EndpointSeries::omitted);
-        series(cached)
+        new VpnSeries<>(additions, cached)
                 .gauge(
                         "reprise_temporary_subscriptions_in_trouble",
                         "Non-durable subscriptions that are in trouble. They have no series of their own.",
@@ -192,7 +196,7 @@ public final class EngineMetrics {
     }
 
     public void registerListeners(WireRegistry wire, InstantSource clock) {
-        new WireMetrics(registry, wire, clock).register();
+        new WireMetrics(registry, wire, clock).register(additions);
     }
 
     public void registerCluster(Supplier<List<NodeView>> nodes, LongSupplier failovers) {
@@ -201,7 +205,7 @@ public final class EngineMetrics {
                 .help(
                         "VPNs that this node took over because their owner's heartbeat stopped. A planned stop does not count.")
                 .callback(callback -> callback.call(failovers.getAsLong()))
-                .register(registry);
+                .register(additions);
         GaugeWithCallback.builder()
                 .name("reprise_cluster_nodes")
                 .help(
@@ -266,21 +270,29 @@ public final class EngineMetrics {
         histograms.removeVpn(vpn);
     }
 
-    public void write(OutputStream out) throws IOException {
-        MetricSnapshots basic;
-        MetricSnapshots detailed;
+    public void write(OutputStream out, MetricDetails wanted) throws IOException {
+        List<MetricSnapshots> parts = new ArrayList<>();
         synchronized (scrapeLock) {
             caches.forEach(ScrapeCache::clear);
-            basic = registry.scrape();
-            detailed = details.scrape(basic.stream()
-                    .flatMap(metric -> metric.getDataPoints().stream())
-                    .mapToInt(EngineMetrics::samples)
-                    .sum());
+            parts.add(registry.scrape());
+            if (wanted != MetricDetails.NONE) {
+                parts.add(additions.scrape());
+                parts.add(details.scrape(wanted == MetricDetails.ALL, samples(parts)));
+            }
             caches.forEach(ScrapeCache::clear);
         }
         PrometheusTextFormatWriter writer = new PrometheusTextFormatWriter(true);
-        writer.write(out, basic);
-        writer.write(out, detailed);
+        for (MetricSnapshots part : parts) {
+            writer.write(out, part);
+        }
+    }
+
+    private static int samples(List<MetricSnapshots> parts) {
+        return parts.stream()
+                .flatMap(MetricSnapshots::stream)
+                .flatMap(metric -> metric.getDataPoints().stream())
+                .mapToInt(EngineMetrics::samples)
+                .sum();
     }
 
     /** A histogram has a count and a sum beside its buckets. */

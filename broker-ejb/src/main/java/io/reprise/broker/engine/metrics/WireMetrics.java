@@ -20,7 +20,8 @@ import java.util.function.Function;
 /** The metrics of the AMQP, MQTT and core listeners. They have no VPN label, because a socket has no VPN before login. */
 record WireMetrics(PrometheusRegistry registry, WireRegistry wire, InstantSource clock) {
 
-    void register() {
+    /** @param additions the registry for the series that a scrape gets only with details */
+    void register(PrometheusRegistry additions) {
         GaugeWithCallback.builder()
                 .name("reprise_wire_connections")
                 .help("Open AMQP, MQTT and core connections that have logged in.")
@@ -45,7 +46,7 @@ record WireMetrics(PrometheusRegistry registry, WireRegistry wire, InstantSource
                 .callback(callback -> certificateEnds()
                         .forEach((scheme, end) -> callback.call(
                                 Duration.between(clock.instant(), end).toSeconds(), scheme)))
-                .register(registry);
+                .register(additions);
         traffic(
                 "reprise_wire_received_messages_total",
                 "Messages received from AMQP, MQTT and core clients.",

@@ -31,9 +31,7 @@ record MetricSources(EngineBroker broker, VpnRegistry vpns) {
                 wherePresent(vpn -> broker.administration(vpn).replayLogMetrics()));
         Activations activations = broker.shared(Activations.class, Activations::new);
         metrics.registerEndpointsAndBeans(
-                ofOwned(new EndpointSampler()::sample),
-                () -> activations.ofType(TimedActivation.class),
-                context.settings().detailSamples());
+                ofOwned(new EndpointSampler()::sample), () -> activations.ofType(TimedActivation.class));
         metrics.registerStorage(ofOwned(OwnedVpn::storage));
         metrics.registerOldestMessages(
                 ofOwned(vpn -> new OldestMessageFinder(vpn.core())::find),

@@ -58,7 +58,6 @@ class ConfigurationTest {
                 entry("reprise.engine.backlogMemory", "49"),
                 entry("reprise.engine.maxFailurePause", "11"),
                 entry("reprise.engine.stuckDeliveryAge", "1200"),
-                entry("reprise.engine.detailSamples", "900"),
                 entry("reprise.engine.pollsAlwaysWait", "true"),
                 entry("reprise.engine.idleTransaction", "6")));
 
@@ -80,7 +79,6 @@ class ConfigurationTest {
                         49 << 20,
                         Duration.ofMillis(11),
                         Duration.ofMillis(1_200),
-                        900,
                         true,
                         Duration.ofSeconds(2)));
         assertThat(DatabaseOptions.from(configuration))
@@ -202,7 +200,6 @@ class ConfigurationTest {
                 "reprise.engine.definitionsConflict",
                 "reprise.engine.publishTimeout",
                 "reprise.engine.stuckDeliveryAge",
-                "reprise.engine.detailSamples",
                 "reprise.engine.maxFailurePause",
                 "reprise.engine.pollsAlwaysWait",
                 "reprise.engine.maxPublisherIds",

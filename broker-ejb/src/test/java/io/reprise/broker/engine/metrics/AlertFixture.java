@@ -9,15 +9,12 @@ import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
-import io.reprise.broker.model.spi.wire.ListenerView;
-import io.reprise.broker.model.spi.wire.Protocol;
-import io.reprise.broker.model.spi.wire.WireRegistry;
+import io.reprise.broker.model.spi.management.MetricDetails;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,8 +32,15 @@ abstract class AlertFixture {
 
     private MonitoredCluster start(int nodes, FormatLevel level) {
         MonitoredCluster started = new MonitoredCluster(alerts, nodes, level);
+        started.askFor(details());
         started.createQueue(ORDERS, Map.of());
         return started;
+    }
+
+    /** What the scrape job asks for; null for the default of a new database. */
+    @Nullable
+    MetricDetails details() {
+        return null;
     }
 
     void useTwoNodes(FormatLevel level) {
@@ -46,16 +50,6 @@ abstract class AlertFixture {
     void useNodes(int count, FormatLevel level) {
         broker.close();
         broker = start(count, level);
-    }
-
-    /** Reports the certificate of the listener {@code mqtts}, as the adapter does. */
-    void presentCertificate(Duration remaining) {
-        broker.owner()
-                .broker()
-                .shared(WireRegistry.class, WireRegistry::new)
-                .certificateRead(
-                        new ListenerView(Protocol.MQTT, true, "127.0.0.1", 8883),
-                        Optional.of(broker.clock().instant().plus(remaining)));
     }
 
     @AfterEach

@@ -36,7 +36,7 @@ class EndpointSeriesTest {
     }
 
     private Map<String, Double> series() {
-        return MonitoredCluster.scrape(broker.owner())
+        return broker.scrape(broker.owner())
                 .lines()
                 .filter(line -> line.startsWith(PREFIX) && line.contains("endpoint=\"q\""))
                 .collect(Collectors.toMap(
@@ -177,7 +177,7 @@ class EndpointSeriesTest {
         broker.createQueue("q", Map.of());
 
         assertThat(series()).containsEntry("messages", 0.0);
-        assertThat(MonitoredCluster.scrape(broker.owner()))
+        assertThat(broker.scrape(broker.owner()))
                 .contains("reprise_endpoints_omitted{vpn=\"default\"} 2.0")
                 .contains("reprise_endpoints_omitted_in_trouble{vpn=\"default\"} 0.0");
     }

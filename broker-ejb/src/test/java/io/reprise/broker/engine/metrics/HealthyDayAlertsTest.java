@@ -200,15 +200,15 @@ class HealthyDayAlertsTest extends AlertFixture {
     /** An ACME client renews when 30 days are left, at its next daily run. */
     @Test
     void certificateIsRenewedAMonthBeforeItsEnd() {
-        presentCertificate(Duration.ofDays(32));
+        broker.presentCertificate(Duration.ofDays(32));
         assertThat(advice()).doesNotContain(AdviceCode.CERTIFICATE_EXPIRING);
-        presentCertificate(Duration.ofDays(30));
+        broker.presentCertificate(Duration.ofDays(30));
         assertThat(advice()).contains(AdviceCode.CERTIFICATE_EXPIRING);
         broker.run(5);
-        presentCertificate(Duration.ofDays(29));
+        broker.presentCertificate(Duration.ofDays(29));
         broker.run(5);
 
-        presentCertificate(Duration.ofDays(90));
+        broker.presentCertificate(Duration.ofDays(90));
         broker.run(1);
 
         alerts.expectQuietSoFar();

@@ -15,6 +15,7 @@ import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.management.Alarms;
+import io.reprise.broker.model.spi.management.MetricDetails;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import java.time.Duration;
@@ -476,20 +477,20 @@ class IncidentAlertsTest extends AlertFixture {
 
     @Test
     void certificateExpires() {
-        presentCertificate(Duration.ofSeconds(90));
+        broker.presentCertificate(Duration.ofSeconds(90));
 
         broker.run(1);
         alerts.expectFiring("RepriseCertificateExpiring mqtts");
         broker.run(1);
         alerts.expectFiring("RepriseCertificateExpired mqtts");
 
-        presentCertificate(Duration.ofDays(90));
+        broker.presentCertificate(Duration.ofDays(90));
         expectClearAfter(0.25);
     }
 
     @Test
     void certificateIsNotRenewedInTime() {
-        presentCertificate(Duration.ofDays(28));
+        broker.presentCertificate(Duration.ofDays(28));
 
         broker.run(0.25);
 
@@ -584,14 +585,41 @@ class IncidentAlertsTest extends AlertFixture {
 
     @Test
     void moreBacklogsAreNotWorkedOffThanHaveDetails() {
-        broker.createQueues(100, "all");
-        IntStream.range(0, 100).forEach(number -> broker.change("q" + number, Map.of("egressEnabled", false)));
-        broker.publish("all", 2);
+        broker.askFor(MetricDetails.SOME);
 
-        broker.run(IN_TIME);
+        disableEgressOfAHundredQueues();
 
         alerts.expectCount("RepriseBacklogNotShrinking", 75);
         alerts.expectCount("RepriseEndpointsOmitted", 1);
+    }
+
+    @Test
+    void eachOfAHundredBacklogsIsNamedToAJobThatAsksForAllDetails() {
+        broker.askFor(MetricDetails.ALL);
+
+        disableEgressOfAHundredQueues();
+
+        alerts.expectCount("RepriseBacklogNotShrinking", 100);
+    }
+
+    private void disableEgressOfAHundredQueues() {
+        broker.createQueues(100, "all");
+        IntStream.range(0, 100).forEach(number -> broker.change("q" + number, Map.of("egressEnabled", false)));
+        broker.publish("all", 2);
+        broker.run(IN_TIME);
+    }
+
+    @Test
+    void newRulesGetNoDetailsFromAnUpgradedInstallation() {
+        broker.predateDetails();
+        broker.askFor(null);
+
+        broker.run(6);
+        alerts.expectFiring("RepriseDetailsMissing");
+
+        broker.askFor(MetricDetails.ALL);
+        broker.run(1);
+        alerts.expectFiring();
     }
 
     @Test

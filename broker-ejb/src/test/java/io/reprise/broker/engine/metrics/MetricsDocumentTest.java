@@ -23,6 +23,7 @@ import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.spi.ThreadFailures;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.management.Events;
+import io.reprise.broker.model.spi.management.MetricDetails;
 import io.reprise.broker.model.spi.management.PushCounters;
 import io.reprise.broker.model.spi.management.Retention;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
@@ -100,8 +101,7 @@ class MetricsDocumentTest {
         metrics.registerRejections(sink -> sink.accept("default", Map.of(ErrorCode.BACK_PRESSURE, 2L)));
         metrics.registerEndpointsAndBeans(
                 sink -> sink.accept("default", new EndpointSeries(List.of(replayingQueue()), 0, 0, 0)),
-                () -> List.of(FakeBean.idle("shop.OrderBean")),
-                0);
+                () -> List.of(FakeBean.idle("shop.OrderBean")));
         metrics.registerStorage(sink -> sink.accept("default", new StorageUsage(0, 0, 0)));
         metrics.registerMemory(new MemoryBudget(0, task -> {}), new BacklogMemory(0), new ThreadFailures());
         metrics.registerDatabaseHistory(() -> 7);
@@ -116,7 +116,7 @@ class MetricsDocumentTest {
         listener.publishConfirmed(1_500_000);
         listener.delivered(3);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        metrics.write(out);
+        metrics.write(out, MetricDetails.ALL);
         return out.toString(StandardCharsets.UTF_8);
     }
 
@@ -154,7 +154,7 @@ class MetricsDocumentTest {
                         Generated from the engine's registry; do not edit. `/reprise/metrics` serves these in Prometheus
                         text format, in base units. A VPN's metrics have the label `vpn`. Alarms, events
                         and rejections are also labelled by name. `reprise_endpoint_*` has `kind` and `endpoint`. Some of its series,
-                        and the beans' histograms, are [left out](../monitoring.md#size-of-a-scrape) while they are 0 or have no room.
+                        the beans' histograms and a few others are [details](../monitoring.md#size-of-a-scrape), which a scrape may have to ask for.
 
                         """ + table);
     }

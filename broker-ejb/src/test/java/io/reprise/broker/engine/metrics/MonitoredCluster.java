@@ -8,7 +8,6 @@ import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.InMemoryCluster.Node;
 import io.reprise.broker.engine.fixture.ManualScheduler;
 import io.reprise.broker.engine.fixture.SettableClock;
-import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.EngineInternals;
 import io.reprise.broker.engine.vpn.EngineThreads;
@@ -27,6 +26,10 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.ThreadPools;
+import io.reprise.broker.model.spi.management.MetricDetails;
+import io.reprise.broker.model.spi.wire.ListenerView;
+import io.reprise.broker.model.spi.wire.Protocol;
+import io.reprise.broker.model.spi.wire.WireRegistry;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import java.io.ByteArrayOutputStream;
@@ -38,6 +41,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntConsumer;
@@ -60,14 +64,11 @@ final class MonitoredCluster implements InMemoryCluster.Environment, AutoCloseab
     private final InMemoryCluster cluster;
     private Node owner;
     private boolean databaseAway;
+    private @Nullable MetricDetails details;
 
     MonitoredCluster(Recording recording, int nodes, FormatLevel level) {
-        this(recording, nodes, level, settings -> settings);
-    }
-
-    MonitoredCluster(Recording recording, int nodes, FormatLevel level, UnaryOperator<TestSettings> settings) {
         this.recording = recording;
-        cluster = InMemoryCluster.startAt(level, nodes, settings, this);
+        cluster = InMemoryCluster.startAt(level, nodes, settings -> settings, this);
         for (int index = 0; index < nodes; index++) {
             discovered.add(cluster.node(index));
         }
@@ -140,10 +141,24 @@ final class MonitoredCluster implements InMemoryCluster.Environment, AutoCloseab
         return schedulers.stream().mapToLong(ManualScheduler::submitted).sum();
     }
 
-    static String scrape(Node node) {
+    /** Makes the scrapes ask for details, instead of taking the default. */
+    void askFor(@Nullable MetricDetails wanted) {
+        details = wanted;
+    }
+
+    /** Makes it an installation that has been upgraded from release 1.5. */
+    void predateDetails() {
+        cluster.catalog().levels().forgetCreator();
+    }
+
+    String scrape(Node node) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try {
-            node.broker().writeMetrics(out);
+            if (details == null) {
+                node.broker().writeMetrics(out);
+            } else {
+                node.broker().writeMetrics(out, details);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -151,6 +166,15 @@ final class MonitoredCluster implements InMemoryCluster.Environment, AutoCloseab
     }
 
     // ---- Servers ----
+
+    /** Reports the certificate of the listener {@code mqtts}, as the adapter does. */
+    void presentCertificate(Duration remaining) {
+        owner.broker()
+                .shared(WireRegistry.class, WireRegistry::new)
+                .certificateRead(
+                        new ListenerView(Protocol.MQTT, true, "127.0.0.1", 8883),
+                        Optional.of(clock.instant().plus(remaining)));
+    }
 
     Node owner() {
         return owner;

@@ -11,6 +11,7 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.spi.management.Activations;
+import io.reprise.broker.model.spi.management.MetricDetails;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.VpnName;
 import java.time.Duration;
@@ -22,14 +23,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Prometheus drops a whole scrape that exceeds its job's {@code sample_limit}, so a scrape must stay close to its size in release 1.5.0. */
+/** Prometheus drops a whole scrape that exceeds its job's {@code sample_limit}, so a scrape must keep its size of release 1.5.0, or stay close to it on a new database. */
 class ScrapeSizeTest {
     private static final int BUDGET = 150;
 
     /** The counts of what is omitted or in trouble, and of failovers. */
     private static final int NEW_COUNTS = 4;
 
-    private MonitoredCluster broker = new MonitoredCluster(new Recording(), 1, FormatLevel.LATEST);
+    private final MonitoredCluster broker = new MonitoredCluster(new Recording(), 1, FormatLevel.LATEST);
 
     @AfterEach
     void close() {
@@ -155,11 +156,23 @@ class ScrapeSizeTest {
         assertThat(samples("reprise_bean_")).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 10, 62, 499, 600})
+    void upgradedInstallationInTroubleHasNoSampleMore(int queues) {
+        broker.predateDetails();
+        createQueues(queues);
+        broker.publish("all", 2);
+        broker.run(1);
+        deployBeans(queues, 1);
+        broker.presentCertificate(Duration.ofDays(1));
+
+        assertThat(samples("")).hasSize(releasedSize(queues));
+    }
+
     @Test
-    void raisedBudgetExportsEverything() {
-        broker.close();
-        broker = new MonitoredCluster(
-                new Recording(), 1, FormatLevel.LATEST, settings -> settings.withDetailSamples(10_000));
+    void aJobThatAsksGetsEverything() {
+        broker.predateDetails();
+        broker.askFor(MetricDetails.ALL);
         createQueues(499);
         deployBeans(300, 1);
 
@@ -183,7 +196,7 @@ class ScrapeSizeTest {
     }
 
     private List<String> samples(String prefix) {
-        return MonitoredCluster.scrape(broker.owner())
+        return broker.scrape(broker.owner())
                 .lines()
                 .filter(line -> !line.startsWith("#") && line.startsWith(prefix))
                 .toList();

@@ -417,11 +417,12 @@ class SendVisibilityTest {
             whileSending(api, message(), () -> {
                 for (int i = 0; i < 6; i++) {
                     send(api, 1, message().text("own"));
-                    Delivery next;
-                    do {
-                        next = poll(session, timed);
-                        assertThat(next).as("round %d", i).isNotNull();
-                    } while (!TestVpn.text(next).equals("own"));
+                    assertThat(Stream.generate(() -> poll(session, timed))
+                                    .takeWhile(Objects::nonNull)
+                                    .map(TestVpn::text)
+                                    .anyMatch("own"::equals))
+                            .as("round %d", i)
+                            .isTrue();
                 }
             });
         });

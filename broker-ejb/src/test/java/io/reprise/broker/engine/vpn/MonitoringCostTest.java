@@ -15,6 +15,7 @@ import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.management.Alarms;
+import io.reprise.broker.model.spi.management.MetricDetails;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -55,7 +56,7 @@ class MonitoringCostTest {
 
     private int scrape() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        metrics.write(out);
+        metrics.write(out, MetricDetails.ALL);
         return out.size();
     }
 

@@ -125,6 +125,25 @@ class HealthTest {
     }
 
     @Test
+    void aScrapeChoosesItsDetails() {
+        String detail = "reprise_endpoint_delivering_messages";
+
+        assertThat(server.as("monitor").get("metrics?details=all&cluster=east").text())
+                .contains(detail);
+        assertThat(server.as("monitor").get("metrics?details=none").text())
+                .contains("reprise_endpoint_messages")
+                .doesNotContain(detail);
+    }
+
+    @Test
+    void anUnknownChoiceOfDetailsIsRefused() {
+        TestResponse answer = server.as("monitor").get("metrics?details=many");
+
+        assertThat(answer.status()).isEqualTo(400);
+        assertThat(answer.text()).contains("'many'", "all, some, none");
+    }
+
+    @Test
     void internalErrorReturnsAnIncidentIdInsteadOfItsCause() {
         server.spy().intercept(BrokerSpi.class, "writeMetrics", call -> {
             throw new IllegalStateException("secret of the inside");
