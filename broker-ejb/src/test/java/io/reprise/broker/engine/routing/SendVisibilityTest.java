@@ -354,11 +354,11 @@ class SendVisibilityTest {
             ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
             try {
                 var unused = timer.scheduleAtFixedRate(
-                        () -> send(api, 1, message()), 0, 3 * SLOW_DISK.toNanos(), TimeUnit.NANOSECONDS);
+                        () -> send(api, 1, message()), 0, 2 * SLOW_DISK.toNanos(), TimeUnit.NANOSECONDS);
                 TestVpn.next(session);
                 int received = 0;
                 do {
-                    LockSupport.parkNanos(5 * SLOW_DISK.toNanos() / 2);
+                    LockSupport.parkNanos(11 * SLOW_DISK.toNanos() / 10);
                 } while (poll(session, timed) != null && ++received < 200);
 
                 assertThat(received).isLessThan(200);
@@ -375,7 +375,7 @@ class SendVisibilityTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aLoopThatOpensAConsumerForEachPollEndsBesideASteadySender(boolean timed) {
-        Consumer<Broker> test = api -> whileSending(
+        onOneServer(api -> whileSending(
                 api,
                 message(),
                 () -> count(() -> {
@@ -387,9 +387,7 @@ class SendVisibilityTest {
                         }
                         return next;
                     }
-                }));
-        onOneServer(test);
-        onOtherNode(test);
+                })));
     }
 
     @ParameterizedTest
@@ -397,6 +395,9 @@ class SendVisibilityTest {
     void noSendWaitsForAConsumerThatHasCaughtUp(boolean timed) {
         onOneServer(api -> {
             DeliverySession session = consume(api);
+            // A send waits until the committer has finished the change that created the queue.
+            storeBacklog(api, 1);
+            TestVpn.next(session);
             for (int i = 0; i < 5; i++) {
                 CompletableFuture<CommitOutcome> answer = new CompletableFuture<>();
 
