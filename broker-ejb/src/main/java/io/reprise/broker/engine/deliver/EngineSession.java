@@ -151,8 +151,8 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
                 : () -> searches
                         && (System.nanoTime() - deadlineNanos >= 0
                                 || Thread.currentThread().isInterrupted());
-        // A bean only lingers here, and a poll waits for sends in takeNow.
-        if (timeout.isZero() || beanCommit.isBean()) {
+        // A bean only lingers here.
+        if (beanCommit.isBean()) {
             return takeUntil(deadlineNanos, timedOut, () -> takeNow(timedOut));
         }
         if (context().sends().isEmpty()) {
@@ -206,7 +206,14 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     public @Nullable EngineDelivery takeNow(BooleanSupplier timedOut) {
         OptionalLong start = Receive.startOf(timedOut);
         EngineDelivery taken = takeNow(start, timedOut);
-        return start.isPresent() ? pollLoop().took(start.getAsLong(), taken) : taken;
+        if (start.isPresent()) {
+            return pollLoop().took(start.getAsLong(), taken);
+        }
+        PollLoop loop = pollLoop;
+        if (taken != null && loop != null) {
+            loop.pushed();
+        }
+        return taken;
     }
 
     private @Nullable EngineDelivery takeNow(OptionalLong start, BooleanSupplier timedOut) {

@@ -172,7 +172,7 @@ public final class UnappliedSends {
 
     private boolean goesOn(long startNanos, List<Send> earlier, Predicate<Send> filter, PollLoop loop) {
         long oldestNanos = earlier.get(0).submittedNanos;
-        if (!loop.looks(startNanos, oldestNanos, earlier.get(earlier.size() - 1).submittedNanos)) {
+        if (!loop.looks(startNanos, oldestNanos, earlier.get(earlier.size() - 1).submittedNanos, earlier.size())) {
             return false;
         }
         Predicate<Send> isLater = send -> send.submittedNanos - startNanos > 0 && filter.test(send);

@@ -371,6 +371,17 @@ class SendVisibilityTest {
         onOtherNode(test);
     }
 
+    @Test
+    void aLoopOfReceivesWithATimeOutOfZeroEndsBesideASteadySender() {
+        Consumer<Broker> test = api -> {
+            DeliverySession session = consume(api);
+
+            whileSending(api, message(), () -> count(() -> session.receive(Duration.ZERO)));
+        };
+        onOneServer(test);
+        onOtherNode(test);
+    }
+
     /** Spring's {@code JmsTemplate} receives in this way. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

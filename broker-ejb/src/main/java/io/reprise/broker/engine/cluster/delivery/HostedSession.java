@@ -56,7 +56,7 @@ final class HostedSession {
     /** Whether the consumer goes on waiting after a drain, instead of reporting an empty endpoint to its application. */
     private volatile boolean waits;
 
-    /** Whether the consumer's receive has timed out, and asks once more. */
+    /** Whether the latest request has replaced an open wait. If it drains, the consumer's receive has timed out and asks once more. */
     private volatile boolean isLastTake;
 
     /** When the latest request arrived. */
@@ -81,11 +81,12 @@ final class HostedSession {
         forgetPrepared();
         long taken = frame.readVarLong();
         confirm(taken);
+        boolean wasWaiting = sent < limit && !drain;
         limit = taken + frame.readVarInt();
         setDrain(Codecs.FLAG.read(frame));
         prefetchOnAck = Codecs.FLAG.read(frame);
         waits = Codecs.FLAG.read(frame);
-        isLastTake = frame.remaining() > 0 && Codecs.FLAG.read(frame);
+        isLastTake = wasWaiting && !prefetchOnAck && connection == null;
         BeanCommit.requestedOverLink(session, prefetchOnAck);
         resume();
     }

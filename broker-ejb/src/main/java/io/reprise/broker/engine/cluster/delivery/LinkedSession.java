@@ -58,9 +58,6 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     /** False if the latest take was a {@link Poll}. */
     private boolean waits;
 
-    /** Whether the current take is the {@link LastTake} of a receive that has timed out. */
-    private boolean isLastTake;
-
     /** How many messages the latest request asked for, and how many of them have been taken. */
     private int requested;
 
@@ -101,7 +98,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         if (credit == 0) {
             withdraw();
         } else if (!isEnded() && lastNotice != Notice.DRAINED && !inbox.hasGranted(credit, drain)) {
-            inbox.grant(credit, drain, false, false, false);
+            inbox.grant(credit, drain, false, false);
         }
     }
 
@@ -210,13 +207,12 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         }
     }
 
+    /** The owner knows a {@link LastTake} by a poll that replaces an open wait. */
     private @Nullable Delivery takeLast(long limitNanos) {
-        isLastTake = true;
-        try {
-            return awaitArrival(Request.POLL, System.nanoTime() + limitNanos) ? next() : null;
-        } finally {
-            isLastTake = false;
+        if (inbox.isEmpty() && !isEnded()) {
+            requestMessages(Request.WAIT, 1);
         }
+        return awaitArrival(Request.POLL, System.nanoTime() + limitNanos) ? next() : null;
     }
 
     private boolean awaitArrival(Request wanted, long deadlineNanos) {
@@ -242,7 +238,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
             request = wanted;
             requested = messages;
             takenCount = 0;
-            inbox.grant(messages, wanted == Request.POLL, prefetchOnAck, waits, isLastTake);
+            inbox.grant(messages, wanted == Request.POLL, prefetchOnAck, waits);
         }
     }
 

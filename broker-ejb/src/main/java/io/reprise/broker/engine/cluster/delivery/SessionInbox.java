@@ -82,9 +82,8 @@ final class SessionInbox {
      * @param drain whether the credit lapses when no message is available
      * @param prefetchOnAck whether the acknowledgement of the latest delivery implies one credit
      * @param waits whether the consumer goes on waiting after a drain, which must then not end the pause after a failure
-     * @param isLastTake whether its receive has timed out. This flag is sent only if it is set, and an owner before release 1.6 does not read it
      */
-    void grant(int messages, boolean drain, boolean prefetchOnAck, boolean waits, boolean isLastTake) {
+    void grant(int messages, boolean drain, boolean prefetchOnAck, boolean waits) {
         grantedAfter = taken;
         grantedMessages = messages;
         grantedDrain = drain;
@@ -92,9 +91,6 @@ final class SessionInbox {
         WireWriter command = Command.CREDIT.to(sessionId).writeVarLong(taken).writeVarInt(messages);
         Codecs.FLAG.write(Codecs.FLAG.write(command, drain), prefetchOnAck);
         writeWaits(command, waits);
-        if (isLastTake) {
-            Codecs.FLAG.write(command, true);
-        }
         owner.send(command);
     }
 

@@ -57,11 +57,11 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     @Override
     public boolean endsLoop(long startNanos, Predicate<TopicName> topics, PollLoop loop) {
         Long oldestNanos = oldestNanos();
-        // The latest send may be on another topic, so the oldest stands for all.
+        // The latest send may be on another topic, so the oldest stands for all. They are not counted.
         return !settings.pollsAlwaysWait()
                 && oldestNanos != null
                 && isBefore(oldestNanos, startNanos)
-                && loop.looks(startNanos, oldestNanos, oldestNanos)
+                && loop.looks(startNanos, oldestNanos, oldestNanos, Integer.MAX_VALUE)
                 && watch.goesOn(loop, oldestNanos, topics, () -> awaitForRead(startNanos));
     }
 

@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PollLoop {
     /** A look delays a sender that waits for this consumer, so looks become rarer until they are this many waits apart. */
-    private static final int WAITS_BETWEEN_LOOKS = 32;
+    private static final int WAITS_BETWEEN_LOOKS = 256;
+
+    private static final int LATE_WAITS_FOR_A_LONG_LOOK = 32;
 
     /** A longer pause of the consumer begins a new loop, and no look lasts longer. */
     private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
@@ -27,7 +29,14 @@ public final class PollLoop {
     private long waits;
     private long lateWaitsInARow;
     private long waitStartNanos;
-    private long cycleNanos;
+
+    /** The sends that the latest wait was for, and the messages that the consumer has got since. */
+    private long awaitedSends;
+
+    private long servedSinceWait;
+
+    /** The longest interval at which a sender could have kept the loop going, as far as the latest wait knew; 0 if the consumer may be idle. */
+    private long intervalNanos;
 
     /** The latest receive that got a message. A remote client's receive goes on taking until it finds none. */
     private long servedStartNanos;
@@ -48,26 +57,46 @@ public final class PollLoop {
      *
      * @param oldestNanos when the first of those sends began
      * @param newestNanos when the last one did
+     * @param sends how many they are, at most
      */
-    public boolean looks(long startNanos, long oldestNanos, long newestNanos) {
-        if (!continuesAt(startNanos) || startNanos == servedStartNanos || oldestNanos - loopStartNanos <= 0) {
+    public boolean looks(long startNanos, long oldestNanos, long newestNanos, long sends) {
+        if (startNanos == servedStartNanos) {
+            awaitedSends += sends;
             return false;
         }
-        cycleNanos = startNanos - waitStartNanos;
+        boolean counts = continuesAt(startNanos) && oldestNanos - loopStartNanos > 0;
+        if (counts) {
+            waits++;
+            lateWaitsInARow = startNanos - newestNanos < PROMPT_NANOS ? 0 : lateWaitsInARow + 1;
+            intervalNanos = estimateInterval(startNanos - waitStartNanos);
+        }
         waitStartNanos = startNanos;
-        waits++;
-        lateWaitsInARow = startNanos - newestNanos < PROMPT_NANOS ? 0 : lateWaitsInARow + 1;
-        return waits < WAITS_BETWEEN_LOOKS ? Long.bitCount(waits) == 1 : waits % WAITS_BETWEEN_LOOKS == 0;
+        awaitedSends = sends;
+        servedSinceWait = 0;
+        return counts && (Long.bitCount(waits) == 1 || waits % WAITS_BETWEEN_LOOKS == 0);
     }
 
-    /**
-     * Returns how long a look goes on once the sends are stored. A sender that is much slower than the disk keeps a loop going only if the consumer
-     * is busy until just after each send. So a look lasts for that sender's interval only after many such waits.
-     */
+    /** A sender that is much slower than the disk keeps a loop going only if the consumer is busy until just after each send. */
+    private long estimateInterval(long sinceWaitNanos) {
+        if (lateWaitsInARow >= LATE_WAITS_FOR_A_LONG_LOOK) {
+            return sinceWaitNanos;
+        }
+        boolean hasBeenBehind = servedSinceWait > awaitedSends;
+        return hasBeenBehind ? sinceWaitNanos / servedSinceWait : 0;
+    }
+
+    /** Returns how long a look goes on once the sends are stored. */
     public long patienceNanos(long oldestNanos) {
-        long latencyNanos = nanoTime.getAsLong() - oldestNanos;
-        long intervalNanos = lateWaitsInARow >= WAITS_BETWEEN_LOOKS ? cycleNanos : 0;
-        return Math.min(MAX_PAUSE_NANOS, 2 * Math.max(latencyNanos, intervalNanos));
+        return Math.min(MAX_PAUSE_NANOS, 2 * Math.max(nanoTime.getAsLong() - oldestNanos, intervalNanos));
+    }
+
+    /** Records a message that a remote client has got ahead of its receives, which then do not reach the broker. */
+    public void pushed() {
+        long nowNanos = nanoTime.getAsLong();
+        if (continuesAt(nowNanos)) {
+            servedSinceWait++;
+            servedEndNanos = nowNanos;
+        }
     }
 
     /** Records the result of a take, and returns it. {@code startNanos} is the start of its receive. */
@@ -81,7 +110,11 @@ public final class PollLoop {
             loopStartNanos = startNanos;
             waits = 0;
             lateWaitsInARow = 0;
+            awaitedSends = startNanos == waitStartNanos ? awaitedSends : 0;
+            waitStartNanos = startNanos;
+            servedSinceWait = 0;
         }
+        servedSinceWait++;
         servedInSession += startNanos == servedStartNanos ? 0 : 1;
         servedStartNanos = startNanos;
         servedEndNanos = nanoTime.getAsLong();

@@ -20,7 +20,8 @@ class PollLoopTest {
 
     @Test
     void looksAtItsSecondReceiveAndThenMoreRarely() {
-        assertThat(looksIn(100, 5 * MILLISECOND, MILLISECOND)).containsExactly(2, 3, 5, 9, 17, 33, 65, 97);
+        assertThat(looksIn(800, 5 * MILLISECOND, MILLISECOND))
+                .containsExactly(2, 3, 5, 9, 17, 33, 65, 129, 257, 513, 769);
     }
 
     @Test
@@ -53,6 +54,30 @@ class PollLoopTest {
     }
 
     @Test
+    void aConsumerThatHasBeenBehindLooksForTwiceItsTimeForAMessage() {
+        for (int message = 0; message < 3; message++) {
+            nowNanos += 50 * MILLISECOND;
+            loop.took(nowNanos, MESSAGE);
+        }
+
+        assertThat(looksIn(1, 50 * MILLISECOND, MILLISECOND)).containsExactly(1);
+        assertThat(loop.patienceNanos(nowNanos - COMMIT)).isEqualTo(100 * MILLISECOND);
+    }
+
+    @Test
+    void pushedMessagesKeepALoopGoingButBeginNone() {
+        loop.pushed();
+        assertThat(looksIn(1, 5 * MILLISECOND, MILLISECOND)).isEmpty();
+
+        for (int message = 0; message < 3; message++) {
+            nowNanos += 900 * MILLISECOND;
+            loop.pushed();
+        }
+
+        assertThat(looksIn(1, 5 * MILLISECOND, MILLISECOND)).containsExactly(1);
+    }
+
+    @Test
     void aPauseBeginsANewLoop() {
         assertThat(looksIn(70, 1_100 * MILLISECOND, MILLISECOND)).isEmpty();
     }
@@ -71,7 +96,7 @@ class PollLoopTest {
         looksIn(2, 5 * MILLISECOND, MILLISECOND);
         long startNanos = nowNanos - COMMIT;
 
-        assertThat(loop.looks(startNanos, startNanos, startNanos)).isFalse();
+        assertThat(loop.looks(startNanos, startNanos, startNanos, 1)).isFalse();
         loop.took(startNanos, null);
 
         assertThat(looksIn(3, 5 * MILLISECOND, MILLISECOND)).containsExactly(1, 3);
@@ -96,7 +121,7 @@ class PollLoopTest {
                 .filter(number -> {
                     nowNanos += pauseNanos;
                     long startNanos = nowNanos;
-                    boolean looks = loop.looks(startNanos, startNanos - ageNanos, startNanos - ageNanos);
+                    boolean looks = loop.looks(startNanos, startNanos - ageNanos, startNanos - ageNanos, 1);
                     nowNanos += COMMIT;
                     loop.took(startNanos, MESSAGE);
                     return looks;
