@@ -209,6 +209,9 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         if (start.isPresent()) {
             return pollLoop().took(start.getAsLong(), taken);
         }
+        if (timedOut instanceof Answered) {
+            pollLoop().answered();
+        }
         PollLoop loop = pollLoop;
         if (taken != null && loop != null) {
             loop.pushed();

@@ -11,6 +11,8 @@ import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.compat.FlowAdapter;
+import io.reprise.broker.model.compat.MessageVpnAdapter;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
@@ -45,6 +47,9 @@ import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.search.MessageSearch;
 import io.reprise.broker.model.spi.ReadStart;
+import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerHandler;
+import io.reprise.broker.model.spi.consumer.NetworkReceiver;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
@@ -52,6 +57,7 @@ import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.MessageVpn;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -437,6 +443,36 @@ class SendVisibilityTest {
                             .isTrue();
                 }
             });
+        });
+    }
+
+    /** The client's next receive would queue behind that wait, and so never find the queue empty. */
+    @Test
+    void aDrainThatHasItsOneMessageDoesNotWaitForSends() {
+        onOneServer((api, store) -> {
+            VpnSpi vpn = ((MessageVpnAdapter) vpn(api)).vpn();
+            storeBacklog(api, 1);
+            ConsumerHandler handler = (ConsumerHandler) Proxy.newProxyInstance(
+                    ConsumerHandler.class.getClassLoader(),
+                    new Class<?>[] {ConsumerHandler.class},
+                    (self, method, arguments) -> null);
+            NetworkReceiver receiver = vpn.openRemoteConnection(task -> new Thread(task).start())
+                    .attach(((FlowAdapter) vpn(api).bind(selecting(""))).flow(), handler);
+            CountDownLatch written = new CountDownLatch(1);
+            store.onAppend(entry -> Latches.await(written));
+            try {
+                send(api, 1, message());
+                CompletableFuture<Integer> unusedCredit = new CompletableFuture<>();
+
+                receiver.addCredit(10);
+                receiver.drainForOne(true, unusedCredit::complete);
+
+                assertThat(unusedCredit)
+                        .succeedsWithin(TestVpn.SOON.dividedBy(2))
+                        .isEqualTo(9);
+            } finally {
+                written.countDown();
+            }
         });
     }
 

@@ -116,6 +116,10 @@ abstract class CoreConsumer {
                 : 0;
     }
 
+    final synchronized boolean hasQueuedMessages() {
+        return queuedBytes > 0;
+    }
+
     /** Any thread. */
     final boolean hasRoom() {
         return roomBytes() > 0;

@@ -41,6 +41,7 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
     private final List<Runnable> afterStream = new ArrayList<>(0);
     private boolean ignoresCredits;
     private boolean draining;
+    private boolean hasAcknowledgedSinceDrain;
     private boolean ended;
     private boolean lastFailureUncounted;
 
@@ -86,7 +87,10 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
             drained();
         } else if (!draining) {
             draining = true;
-            receiver().drain(unused -> wire.execute(this::drained));
+            // A client that acknowledges as it goes did not have the open deliveries yet when it asked.
+            boolean isAnswered = hasQueuedMessages() || (hasAcknowledgedSinceDrain && !delivering.isEmpty());
+            hasAcknowledgedSinceDrain = false;
+            receiver().drainForOne(isAnswered, unused -> wire.execute(this::drained));
         }
     }
 
@@ -217,6 +221,7 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
         if (!delivering.containsKey(deliveryId)) {
             return receiver().isLive();
         }
+        hasAcknowledgedSinceDrain = transaction == null;
         List<Long> ids = individual
                 ? List.of(deliveryId)
                 : delivering.keySet().stream().takeWhile(id -> id <= deliveryId).toList();

@@ -59,6 +59,9 @@ final class HostedSession {
     /** Whether the latest request has replaced an open wait. If it drains, the consumer's receive has timed out and asks once more. */
     private volatile boolean isLastTake;
 
+    /** Whether a message has been sent to a remote consumer since the latest request. A drain then waits for no more sends. */
+    private volatile boolean isAnswered;
+
     /** When the latest request arrived. */
     private volatile long creditNanos;
 
@@ -78,6 +81,7 @@ final class HostedSession {
 
     synchronized void credit(WireReader frame) {
         creditNanos = System.nanoTime();
+        isAnswered = false;
         forgetPrepared();
         long taken = frame.readVarLong();
         confirm(taken);
@@ -194,6 +198,7 @@ final class HostedSession {
             return false;
         }
         if (next != null) {
+            isAnswered = connection != null;
             send(next, current);
         } else if (flow.flow().end().isPresent()) {
             flow.reportIfEnded();
@@ -204,6 +209,9 @@ final class HostedSession {
     }
 
     private BooleanSupplier timeOut(BooleanSupplier revoked, boolean draining) {
+        if (draining && isAnswered) {
+            return (ConsumerSession.Answered) revoked::getAsBoolean;
+        }
         if (draining && !waits) {
             return new Receive(creditNanos, (ConsumerSession.Poll) revoked::getAsBoolean);
         }

@@ -19,6 +19,9 @@ public interface ConsumerSession extends AutoCloseable {
     /** The time-out of a take after which the client's receive returns, with or without a message. */
     interface LastTake extends BooleanSupplier {}
 
+    /** The time-out of a take for a remote client's receive that has got its message already. It waits for no send, but belongs to a {@link PollLoop}. */
+    interface Answered extends BooleanSupplier {}
+
     /** The time-out of a take whose client would read null as an empty endpoint. It ends the pause after a failure. */
     interface Poll extends LastTake {}
 

@@ -54,6 +54,11 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
     private volatile @Nullable IntConsumer onDrained;
 
     private volatile long drainStartNanos;
+
+    /** Whether the drain's client wants only one message, and whether it has got that. */
+    private volatile boolean drainsForOne;
+
+    private volatile boolean isDrainAnswered;
     private volatile boolean sessionClosed;
 
     /** True while the handler has a delivery. New credit then need not wake the delivery loop, which reads the credit next anyway. */
@@ -136,6 +141,22 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
 
     /** Delivers what is available within the credit, revokes the rest and passes its amount to the callback, which runs like a handler's. */
     public void drain(IntConsumer callback) {
+        beginDrain(false, false, callback);
+    }
+
+    /**
+     * Like {@link #drain}, for a client whose receive returns with the first message. From then on the drain does not wait for non-persistent
+     * sends, because the client's next receive would queue behind it.
+     *
+     * @param isAnswered whether a message was on its way to the client when it asked
+     */
+    public void drainForOne(boolean isAnswered, IntConsumer callback) {
+        beginDrain(true, isAnswered, callback);
+    }
+
+    private void beginDrain(boolean forOne, boolean isAnswered, IntConsumer callback) {
+        drainsForOne = forOne;
+        isDrainAnswered = isAnswered;
         drainStartNanos = System.nanoTime();
         onDrained = callback;
         reportCredit();
@@ -300,6 +321,9 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
                 return;
             }
             Delivery next = left == 0 ? null : take(drain != null);
+            if (next != null && drainsForOne) {
+                isDrainAnswered = true;
+            }
             if (next == null) {
                 pauseUntilSignalled(drain != null && left > 0 && isFetching(true) ? null : drain);
                 return;
@@ -317,11 +341,15 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
     private @Nullable Delivery take(boolean drain) {
         waiting |= !waitPolicy.linger().get().isZero() && session.requestReadAhead();
         SearchLimit limit = new SearchLimit();
-        boolean polls = drain || waitPolicy.polling().getAsBoolean();
+        boolean receives = drain && !isDrainAnswered;
+        boolean polls = receives || waitPolicy.polling().getAsBoolean();
         BooleanSupplier timedOut = polls ? (ConsumerSession.Poll) limit::getAsBoolean : limit;
-        OptionalLong start = drain
+        OptionalLong start = receives
                 ? OptionalLong.of(drainStartNanos)
                 : waitPolicy.receiveStartNanos().get();
+        if (drain && !receives) {
+            timedOut = (ConsumerSession.Answered) limit::getAsBoolean;
+        }
         Delivery next = session.takeNow(start.isPresent() ? new Receive(start.getAsLong(), timedOut) : timedOut);
         waiting |= next == null;
         if (next != null || drain || !isOpen() || isFetching(false)) {

@@ -105,6 +105,22 @@ public final class PollLoop {
             isRunning &= startNanos == servedStartNanos;
             return null;
         }
+        beginUnlessRunning(startNanos);
+        servedSinceWait++;
+        servedInSession += startNanos == servedStartNanos ? 0 : 1;
+        servedStartNanos = startNanos;
+        servedEndNanos = nanoTime.getAsLong();
+        return taken;
+    }
+
+    /** Records a remote client's receive that a pushed message has answered. */
+    public void answered() {
+        long nowNanos = nanoTime.getAsLong();
+        beginUnlessRunning(nowNanos);
+        servedEndNanos = nowNanos;
+    }
+
+    private void beginUnlessRunning(long startNanos) {
         if (!continuesAt(startNanos)) {
             isRunning = true;
             loopStartNanos = startNanos;
@@ -114,11 +130,6 @@ public final class PollLoop {
             waitStartNanos = startNanos;
             servedSinceWait = 0;
         }
-        servedSinceWait++;
-        servedInSession += startNanos == servedStartNanos ? 0 : 1;
-        servedStartNanos = startNanos;
-        servedEndNanos = nanoTime.getAsLong();
-        return taken;
     }
 
     private boolean continuesAt(long startNanos) {

@@ -78,6 +78,13 @@ class PollLoopTest {
     }
 
     @Test
+    void aReceiveThatAPushedMessageHasAnsweredBeginsALoop() {
+        loop.answered();
+
+        assertThat(looksIn(1, 5 * MILLISECOND, MILLISECOND)).containsExactly(1);
+    }
+
+    @Test
     void aPauseBeginsANewLoop() {
         assertThat(looksIn(70, 1_100 * MILLISECOND, MILLISECOND)).isEmpty();
     }
