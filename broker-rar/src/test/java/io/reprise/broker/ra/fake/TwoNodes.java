@@ -15,6 +15,7 @@ import io.reprise.broker.ra.wire.WireHost;
 import io.reprise.broker.ra.wire.WireServer;
 import io.reprise.broker.ra.wire.WireSettings;
 import jakarta.jms.ConnectionFactory;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -45,6 +46,10 @@ public final class TwoNodes implements AfterEachCallback {
 
     public InMemoryCluster.Node node(int index) {
         return cluster.node(index);
+    }
+
+    public void slowDownTheDisk(Duration commit) {
+        cluster.catalog().store("default").slowAppends(commit);
     }
 
     public void heal(int node) {

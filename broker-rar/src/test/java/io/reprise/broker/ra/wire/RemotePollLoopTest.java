@@ -1,0 +1,102 @@
+package io.reprise.broker.ra.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.model.message.DeliveryMode;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.wire.Protocol;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.ra.fake.TwoNodes;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSContext;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Stock clients poll for non-persistent messages that are sent on their node, which owns the VPN if it is node 0. */
+@Tag("no-linked-rerun")
+class RemotePollLoopTest {
+    private static final Duration SLOW_DISK = Duration.ofMillis(20);
+    private static final int STEADY_SENDS = 1_000;
+
+    @RegisterExtension
+    final TwoNodes nodes = new TwoNodes();
+
+    static Stream<Arguments> clients() {
+        return Stream.of(Protocol.AMQP, Protocol.CORE)
+                .flatMap(protocol -> Stream.of(0, 1)
+                        .flatMap(node -> Stream.of(true, false).map(buffers -> Arguments.of(protocol, node, buffers))));
+    }
+
+    @ParameterizedTest(name = "{0} on node {1}, with a buffer: {2}")
+    @MethodSource("clients")
+    void eachPollSeesASenderThatWaitsForIt(Protocol protocol, int node, boolean buffers) {
+        JMSConsumer consumer = consume(protocol, node, buffers);
+
+        for (int i = 0; i < 6; i++) {
+            send(node);
+
+            assertThat(consumer.receiveNoWait()).as("poll %d", i).isNotNull();
+        }
+    }
+
+    @ParameterizedTest(name = "{0} on node {1}, with a buffer: {2}")
+    @MethodSource("clients")
+    void aLoopSeesWhatPrecedesItAndEndsBesideASteadySender(Protocol protocol, int node, boolean buffers) {
+        JMSConsumer consumer = consume(protocol, node, buffers);
+        AtomicInteger sent = new AtomicInteger();
+        AtomicBoolean done = new AtomicBoolean();
+        CompletableFuture<Boolean> wasStopped = CompletableFuture.supplyAsync(() -> {
+            while (sent.get() < STEADY_SENDS && !done.get()) {
+                send(node);
+                sent.incrementAndGet();
+                LockSupport.parkNanos(SLOW_DISK.toNanos() / 2);
+            }
+            return done.get();
+        });
+
+        try {
+            long received = 0;
+            while (received < 20) {
+                int sentBefore = sent.get();
+                received += Stream.generate(consumer::receiveNoWait)
+                        .takeWhile(Objects::nonNull)
+                        .count();
+                assertThat(received).isGreaterThanOrEqualTo(sentBefore);
+            }
+        } finally {
+            done.set(true);
+        }
+
+        assertThat(wasStopped.join()).isTrue();
+    }
+
+    private JMSConsumer consume(Protocol protocol, int node, boolean buffers) {
+        ConnectionFactory factory = protocol == Protocol.AMQP
+                ? nodes.amqp(node, buffers ? "" : "?jms.prefetchPolicy.all=0")
+                : nodes.core(node, buffers ? "" : "&consumerWindowSize=0");
+        JMSContext context = nodes.closedLater(factory.createContext(JMSContext.DUPS_OK_ACKNOWLEDGE));
+        JMSConsumer consumer = context.createConsumer(context.createQueue("orders"));
+        nodes.slowDownTheDisk(SLOW_DISK);
+        return consumer;
+    }
+
+    private void send(int node) {
+        Message message = Message.to(TopicName.queueTopic("orders"))
+                .deliveryMode(DeliveryMode.NON_PERSISTENT)
+                .text("m")
+                .build();
+        nodes.node(node).vpn().commit(WorkUnit.sending(message)).orThrow();
+    }
+}
