@@ -623,6 +623,20 @@ class IncidentAlertsTest extends AlertFixture {
     }
 
     @Test
+    void aNodeOfAnEarlierReleaseHasNoDetailsToMiss() {
+        broker.askFor(MetricDetails.NONE);
+        String scrape = broker.scrape(broker.owner())
+                .replaceFirst("(reprise_build_info\\{.*?)\\bversion=\"[^\"]*", "$1version=\"1.5.0");
+
+        for (int step = 0; step < 10 * MonitoredCluster.STEPS_PER_MINUTE; step++) {
+            alerts.add("earlier", scrape);
+            alerts.next();
+        }
+
+        alerts.expectQuietSoFar();
+    }
+
+    @Test
     void moreEndpointsAreInTroubleThanHaveSeries() {
         broker.createQueues(510, "all");
         broker.publish("all", 2);
