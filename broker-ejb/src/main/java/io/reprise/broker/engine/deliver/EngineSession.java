@@ -70,8 +70,10 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     private volatile long progressMillis;
     private volatile @Nullable EngineConnection connection;
 
-    // Used only by the receiving thread.
+    /** Used by the receiving thread, and passed on by the closing one. */
     private volatile @Nullable PollLoop pollLoop;
+
+    // Used only by the receiving thread.
     private final UrgentWaits urgentWaits = new UrgentWaits();
     private boolean hasTaken;
 

@@ -28,17 +28,28 @@ public final class SendWatch<S> {
     }
 
     /**
-     * Waits for the earlier sends and a little longer, and returns whether a further send was made meanwhile.
+     * Waits for the earlier sends and a little longer, and returns whether a further send was made meanwhile. It does not wait if the loop expects one.
      *
      * @param oldestNanos when the first of the earlier sends began
      * @param filter runs on senders' threads
      * @param awaitEarlier returns false if they take too long
      */
     public boolean goesOn(PollLoop loop, long oldestNanos, Predicate<S> filter, BooleanSupplier awaitEarlier) {
+        if (loop.expectsFurtherSend()) {
+            return true;
+        }
         CompletableFuture<Boolean> seen = new CompletableFuture<>();
         looking.put(seen, filter);
         try {
-            return awaitEarlier.getAsBoolean() && Uninterruptibly.awaitDone(seen, loop.patienceNanos(oldestNanos));
+            if (!awaitEarlier.getAsBoolean()) {
+                return false;
+            }
+            boolean isSlow = !seen.isDone();
+            if (!Uninterruptibly.awaitDone(seen, loop.patienceNanos(oldestNanos))) {
+                return false;
+            }
+            loop.sawFurtherSend(isSlow);
+            return true;
         } finally {
             looking.remove(seen);
         }

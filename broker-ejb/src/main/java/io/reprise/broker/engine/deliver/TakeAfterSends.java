@@ -33,7 +33,8 @@ record TakeAfterSends(EngineSession session, long startNanos, Supplier<@Nullable
         boolean mayWait = session.urgentWaits().areAllowed();
         List<Send> preceding = earlier.stream()
                 .filter(send -> replaces(send.message(), taken.message(), settings)
-                        || ((mayWait || isOwn(send)) && overtakes(send.message(), taken.message(), settings)))
+                        || ((mayWait || send.isOfCallingThread(isRemote()))
+                                && overtakes(send.message(), taken.message(), settings)))
                 .toList();
         if (preceding.isEmpty()) {
             return taken;
@@ -80,11 +81,7 @@ record TakeAfterSends(EngineSession session, long startNanos, Supplier<@Nullable
                                 || session.dispatch().sessionDispatcher().hasPriorities()));
     }
 
-    private boolean isOwn(Send send) {
-        return send.isOfCallingThread() && !isRemote();
-    }
-
-    /** Such clients' sends and takes run on the broker's pools, where a shared thread means nothing. */
+    /** Such clients' sends and takes run on the broker's pools. */
     private boolean isRemote() {
         return session.isRemote() || session.beanCommit().isLinkedClient();
     }

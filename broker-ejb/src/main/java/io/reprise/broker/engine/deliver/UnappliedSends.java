@@ -71,8 +71,9 @@ public final class UnappliedSends {
             return message;
         }
 
-        boolean isOfCallingThread() {
-            return senderThreadId == Thread.currentThread().getId();
+        /** @param isRemote whether the caller runs on a pool of the broker, where a shared thread means nothing */
+        boolean isOfCallingThread(boolean isRemote) {
+            return !isRemote && senderThreadId == Thread.currentThread().getId();
         }
 
         private boolean isOn(Predicate<TopicName> topics) {
@@ -158,11 +159,11 @@ public final class UnappliedSends {
      * Waits before a receive looks again. Returns false if the receive must end its loop instead.
      *
      * @param filter also runs on senders' threads
-     * @param isRemote whether the receive runs on a pool of the broker, where a shared thread means nothing
+     * @param isRemote see {@link Send#isOfCallingThread}
      */
     boolean awaitForReceive(long startNanos, Predicate<Send> filter, PollLoop loop, boolean isRemote) {
         List<Send> earlier = before(startNanos, filter);
-        boolean mustSeeAll = pollsAlwaysWait || (!isRemote && earlier.stream().anyMatch(Send::isOfCallingThread));
+        boolean mustSeeAll = pollsAlwaysWait || earlier.stream().anyMatch(send -> send.isOfCallingThread(isRemote));
         if (!earlier.isEmpty() && !mustSeeAll && goesOn(startNanos, earlier, filter, loop)) {
             return false;
         }

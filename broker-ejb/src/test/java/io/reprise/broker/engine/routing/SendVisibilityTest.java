@@ -73,6 +73,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -375,6 +376,60 @@ class SendVisibilityTest {
         };
         onOneServer(test);
         onOtherNode(test);
+    }
+
+    /** A look at the end of each loop would leave one more message for the next, which a busy consumer needs long to make up for. */
+    @ParameterizedTest(name = "a new consumer for each loop: {0}")
+    @ValueSource(booleans = {false, true})
+    void aBusyConsumerDoesNotWaitForASlowSendersNextMessageInEveryLoop(boolean reopens) {
+        Consumer<Broker> test = api -> {
+            AtomicInteger sent = new AtomicInteger();
+            ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+            try {
+                var unused = timer.scheduleAtFixedRate(
+                        () -> {
+                            send(api, 1, message());
+                            sent.incrementAndGet();
+                        },
+                        0,
+                        3 * SLOW_DISK.toNanos(),
+                        TimeUnit.NANOSECONDS);
+
+                assertThat(pollsUntilOneLeavesASendWithoutALook(api, sent, reopens))
+                        .isLessThan(200);
+            } finally {
+                timer.shutdown();
+                InMemoryCluster.soon().until(timer::isTerminated);
+            }
+        };
+        onOneServer(test);
+        onOtherNode(test);
+    }
+
+    private static int pollsUntilOneLeavesASendWithoutALook(Broker api, AtomicInteger sent, boolean reopens) {
+        DeliverySession session = consume(api);
+        int received = 0;
+        for (int polls = 0; polls < 200; polls++) {
+            int sentBefore = sent.get();
+            Delivery next = session.receiveNow();
+            if (next != null) {
+                received++;
+                vpn(api).submit(WorkUnit.acknowledging(next));
+            } else if (received < sentBefore && !hasBegunFurtherSend(sent, sentBefore)) {
+                return polls;
+            } else if (reopens) {
+                session.close();
+                session = consume(api);
+            }
+            LockSupport.parkNanos(22 * SLOW_DISK.toNanos() / 10);
+        }
+        return 200;
+    }
+
+    /** A look ends before the send that it has seen returns. */
+    private static boolean hasBegunFurtherSend(AtomicInteger sent, int sentBefore) {
+        LockSupport.parkNanos(SLOW_DISK.toNanos());
+        return sent.get() > sentBefore;
     }
 
     @Test

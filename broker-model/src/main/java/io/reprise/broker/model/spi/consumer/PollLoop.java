@@ -15,6 +15,9 @@ public final class PollLoop {
     /** A look delays a sender that waits for this consumer, so looks become rarer until they are this many waits apart. */
     private static final int WAITS_BETWEEN_LOOKS = 256;
 
+    /** Earlier looks end with the commit, because the loop of a consumer that has time to spare ends unaided. */
+    private static final int WAITS_FOR_A_SHORT_LOOK = 4;
+
     private static final int LATE_WAITS_FOR_A_LONG_LOOK = 32;
 
     /** A longer pause of the consumer begins a new loop, and no look lasts longer. */
@@ -28,21 +31,32 @@ public final class PollLoop {
     private long loopStartNanos;
     private long waits;
     private long lateWaitsInARow;
-    private long waitStartNanos;
 
-    /** The sends that the latest wait was for, and the messages that the consumer has got since. */
+    /** The messages that the consumer has got since its latest counted wait, null or pause, and the sends that it has waited for meanwhile. */
+    private long served;
+
     private long awaitedSends;
+    private long firstServedNanos;
 
-    private long servedSinceWait;
+    /** The consumer's time for a message when it was last behind its sender; 0 if it has not been since the latest look. */
+    private long busyIntervalNanos;
 
     /** The longest interval at which a sender could have kept the loop going, as far as the latest wait knew; 0 if the consumer may be idle. */
     private long intervalNanos;
 
+    private long lookStartNanos;
+    private boolean expectsFurtherSend;
+
+    /** Whether the latest send that a look has seen came only after the earlier ones were stored. Later loops keep it, up to a pause. */
+    private boolean hasSeenSlowSender;
+
     /** The latest receive that got a message. A remote client's receive goes on taking until it finds none. */
     private long servedStartNanos;
 
-    private long servedEndNanos;
     private long servedInSession;
+
+    /** When the consumer last got a message or began to wait for one that was sent. */
+    private long activeNanos;
 
     public PollLoop() {
         this(System::nanoTime);
@@ -50,6 +64,7 @@ public final class PollLoop {
 
     PollLoop(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
+        this.activeNanos = nanoTime.getAsLong();
     }
 
     /**
@@ -60,86 +75,124 @@ public final class PollLoop {
      * @param sends how many they are, at most
      */
     public boolean looks(long startNanos, long oldestNanos, long newestNanos, long sends) {
-        if (startNanos == servedStartNanos) {
+        forgetAfterPause(startNanos);
+        if (startNanos == servedStartNanos || !isRunning || oldestNanos - loopStartNanos <= 0) {
             awaitedSends += sends;
             return false;
         }
-        boolean counts = continuesAt(startNanos) && oldestNanos - loopStartNanos > 0;
-        if (counts) {
-            waits++;
-            lateWaitsInARow = startNanos - newestNanos < PROMPT_NANOS ? 0 : lateWaitsInARow + 1;
-            intervalNanos = estimateInterval(startNanos - waitStartNanos);
-        }
-        waitStartNanos = startNanos;
+        waits++;
+        lateWaitsInARow = startNanos - newestNanos < PROMPT_NANOS ? 0 : lateWaitsInARow + 1;
+        estimateInterval(startNanos - firstServedNanos, sends == 1 && lateWaitsInARow > 0);
+        served = 0;
         awaitedSends = sends;
-        servedSinceWait = 0;
-        return counts && (Long.bitCount(waits) == 1 || waits % WAITS_BETWEEN_LOOKS == 0);
+        boolean looks = expectsFurtherSend || Long.bitCount(waits) == 1 || waits % WAITS_BETWEEN_LOOKS == 0;
+        if (looks) {
+            lookStartNanos = startNanos;
+            busyIntervalNanos = 0;
+        }
+        return looks;
     }
 
     /** A sender that is much slower than the disk keeps a loop going only if the consumer is busy until just after each send. */
-    private long estimateInterval(long sinceWaitNanos) {
-        if (lateWaitsInARow >= LATE_WAITS_FOR_A_LONG_LOOK) {
-            return sinceWaitNanos;
+    private void estimateInterval(long servingNanos, boolean isLateForOneSend) {
+        boolean hasBeenBehind = served > awaitedSends;
+        if (hasBeenBehind) {
+            busyIntervalNanos = servingNanos / served;
         }
-        boolean hasBeenBehind = servedSinceWait > awaitedSends;
-        return hasBeenBehind ? sinceWaitNanos / servedSinceWait : 0;
+        expectsFurtherSend = hasSeenSlowSender && hasBeenBehind && isLateForOneSend;
+        if (lateWaitsInARow >= LATE_WAITS_FOR_A_LONG_LOOK) {
+            intervalNanos = servingNanos;
+        } else {
+            intervalNanos = isLateForOneSend ? busyIntervalNanos : 0;
+        }
+    }
+
+    /**
+     * Returns whether the receive returns null instead of looking. A look for a slow sender's next message leaves one more for the next loop, which a
+     * busy consumer needs long to make up for. So it looks only once.
+     */
+    public boolean expectsFurtherSend() {
+        return expectsFurtherSend;
+    }
+
+    /** @param isSlow whether it came only after the earlier sends were stored */
+    public void sawFurtherSend(boolean isSlow) {
+        hasSeenSlowSender = isSlow;
     }
 
     /** Returns how long a look goes on once the sends are stored. */
     public long patienceNanos(long oldestNanos) {
+        if (intervalNanos == 0 && waits < WAITS_FOR_A_SHORT_LOOK) {
+            return 0;
+        }
         return Math.min(MAX_PAUSE_NANOS, 2 * Math.max(nanoTime.getAsLong() - oldestNanos, intervalNanos));
     }
 
     /** Records a message that a remote client has got ahead of its receives, which then do not reach the broker. */
     public void pushed() {
         long nowNanos = nanoTime.getAsLong();
-        if (continuesAt(nowNanos)) {
-            servedSinceWait++;
-            servedEndNanos = nowNanos;
-        }
+        forgetAfterPause(nowNanos);
+        countServed(nowNanos);
     }
 
     /** Records the result of a take, and returns it. {@code startNanos} is the start of its receive. */
     public <D extends Delivery> @Nullable D took(long startNanos, @Nullable D taken) {
-        if (taken == null) {
-            isRunning &= startNanos == servedStartNanos;
-            return null;
+        if (taken != null) {
+            beginUnlessRunning(startNanos);
+            countServed(startNanos);
+            servedInSession += startNanos == servedStartNanos ? 0 : 1;
+            servedStartNanos = startNanos;
+        } else if (startNanos != servedStartNanos) {
+            end();
+            // To fetch the message that a look has left is not to be behind.
+            awaitedSends = startNanos == lookStartNanos ? 1 : 0;
         }
-        beginUnlessRunning(startNanos);
-        servedSinceWait++;
-        servedInSession += startNanos == servedStartNanos ? 0 : 1;
-        servedStartNanos = startNanos;
-        servedEndNanos = nanoTime.getAsLong();
         return taken;
     }
 
     /** Records a remote client's receive that a pushed message has answered. */
     public void answered() {
-        long nowNanos = nanoTime.getAsLong();
-        beginUnlessRunning(nowNanos);
-        servedEndNanos = nowNanos;
+        beginUnlessRunning(nanoTime.getAsLong());
+    }
+
+    private void countServed(long startNanos) {
+        if (served++ == 0) {
+            firstServedNanos = startNanos;
+        }
+        activeNanos = nanoTime.getAsLong();
     }
 
     private void beginUnlessRunning(long startNanos) {
-        if (!continuesAt(startNanos)) {
+        forgetAfterPause(startNanos);
+        if (!isRunning) {
             isRunning = true;
             loopStartNanos = startNanos;
             waits = 0;
             lateWaitsInARow = 0;
-            awaitedSends = startNanos == waitStartNanos ? awaitedSends : 0;
-            waitStartNanos = startNanos;
-            servedSinceWait = 0;
+            busyIntervalNanos = 0;
         }
     }
 
-    private boolean continuesAt(long startNanos) {
-        return isRunning && startNanos - servedEndNanos <= MAX_PAUSE_NANOS;
+    private void forgetAfterPause(long startNanos) {
+        if (startNanos - activeNanos > MAX_PAUSE_NANOS) {
+            end();
+            hasSeenSlowSender = false;
+        }
+        activeNanos = nanoTime.getAsLong();
     }
 
-    /** Returns whether the endpoint's next session should continue the loop, because its program may open one for each message. */
+    private void end() {
+        isRunning = false;
+        served = 0;
+        awaitedSends = 0;
+    }
+
+    /** Returns whether the endpoint's next session should use this, because its program may open one for each message or each loop. */
     public boolean outlivesSession() {
-        boolean wasUsedOnce = servedInSession == 1;
+        if (isRunning && servedInSession != 1) {
+            end();
+        }
         servedInSession = 0;
-        return isRunning && wasUsedOnce;
+        return isRunning || hasSeenSlowSender;
     }
 }

@@ -30,7 +30,10 @@ class PollLoopTest {
     }
 
     @Test
-    void looksForTwiceTheTimeThatTheSendTook() {
+    void looksForTwiceTheTimeThatTheSendTookFromItsFourthWait() {
+        looksIn(3, 50 * MILLISECOND, MILLISECOND);
+        assertThat(loop.patienceNanos(nowNanos - COMMIT)).isZero();
+
         looksIn(2, 50 * MILLISECOND, MILLISECOND);
 
         assertThat(loop.patienceNanos(nowNanos - COMMIT)).isEqualTo(2 * COMMIT);
@@ -62,6 +65,80 @@ class PollLoopTest {
 
         assertThat(looksIn(1, 50 * MILLISECOND, MILLISECOND)).containsExactly(1);
         assertThat(loop.patienceNanos(nowNanos - COMMIT)).isEqualTo(100 * MILLISECOND);
+    }
+
+    @Test
+    void beingBehindCountsUntilTheNextLook() {
+        looksIn(5, 50 * MILLISECOND, MILLISECOND);
+        nowNanos += 50 * MILLISECOND;
+        loop.took(nowNanos, MESSAGE);
+
+        assertThat(looksIn(4, 50 * MILLISECOND, MILLISECOND)).containsExactly(4);
+        assertThat(loop.patienceNanos(nowNanos - COMMIT)).isEqualTo(100 * MILLISECOND + COMMIT);
+
+        looksIn(8, 50 * MILLISECOND, MILLISECOND);
+        assertThat(loop.patienceNanos(nowNanos - COMMIT)).isEqualTo(2 * COMMIT);
+    }
+
+    @Test
+    void aClientThatHasWorkedOnPushedMessagesHasBeenBehind() {
+        loop.pushed();
+        loop.sawFurtherSend(true);
+
+        assertThat(looksIn(2, 50 * MILLISECOND, MILLISECOND)).containsExactly(2);
+        assertThat(loop.expectsFurtherSend()).isTrue();
+    }
+
+    @Test
+    void aBusyConsumerExpectsTheNextSendOfASlowSenderThatItHasSeen() {
+        assertThat(expectsFurtherSendAfter(3, 1)).isFalse();
+
+        loop.sawFurtherSend(true);
+
+        assertThat(expectsFurtherSendAfter(3, 1)).isTrue();
+        assertThat(expectsFurtherSendAfter(3, 1)).isTrue();
+        assertThat(expectsFurtherSendAfter(3, 2)).as("of a batch").isFalse();
+        assertThat(loop.outlivesSession()).isTrue();
+    }
+
+    @Test
+    void aConsumerThatHasWaitedForEachMessageExpectsNoFurtherSend() {
+        expectsFurtherSendAfter(3, 1);
+        loop.sawFurtherSend(true);
+
+        assertThat(looksIn(2, 50 * MILLISECOND, MILLISECOND)).containsExactly(2);
+        assertThat(loop.expectsFurtherSend()).isFalse();
+    }
+
+    @Test
+    void aConsumerThatPollsAsSoonAsItIsToldExpectsNoFurtherSendAlthoughItHasBeenBehind() {
+        loop.took(nowNanos, MESSAGE);
+        loop.sawFurtherSend(true);
+
+        looksIn(1, 50 * MILLISECOND, 50 * MICROSECOND);
+
+        assertThat(loop.expectsFurtherSend()).isFalse();
+        assertThat(loop.patienceNanos(nowNanos - COMMIT)).isZero();
+    }
+
+    @Test
+    void fetchingTheMessageThatALookHasLeftIsNotBeingBehind() {
+        loop.sawFurtherSend(true);
+        assertThat(expectsFurtherSendAfter(3, 1)).isTrue();
+
+        assertThat(expectsFurtherSendAfter(1, 1)).isFalse();
+    }
+
+    @Test
+    void aFastSenderOrAPauseEndsThatExpectation() {
+        expectsFurtherSendAfter(3, 1);
+        loop.sawFurtherSend(true);
+        loop.sawFurtherSend(false);
+        assertThat(expectsFurtherSendAfter(3, 1)).isFalse();
+
+        loop.sawFurtherSend(true);
+        nowNanos += 1_000 * MILLISECOND;
+        assertThat(expectsFurtherSendAfter(3, 1)).isFalse();
     }
 
     @Test
@@ -120,6 +197,20 @@ class PollLoopTest {
         looksIn(1, 5 * MILLISECOND, MILLISECOND);
         loop.took(++nowNanos, null);
         assertThat(loop.outlivesSession()).isFalse();
+    }
+
+    /** A whole loop: it gets stored messages, and then finds sends on their way. */
+    private boolean expectsFurtherSendAfter(int messages, int sends) {
+        for (int message = 0; message < messages; message++) {
+            nowNanos += 50 * MILLISECOND;
+            loop.took(nowNanos, MESSAGE);
+        }
+        nowNanos += 50 * MILLISECOND;
+        assertThat(loop.looks(nowNanos, nowNanos - MILLISECOND, nowNanos - MILLISECOND, sends))
+                .isTrue();
+        boolean expects = loop.expectsFurtherSend();
+        loop.took(nowNanos, null);
+        return expects;
     }
 
     /** Each receive follows a pause, finds one send of the given age on its way, and gets its message. Returns their numbers, from 1. */
