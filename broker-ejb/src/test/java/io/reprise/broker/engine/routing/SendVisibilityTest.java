@@ -349,7 +349,7 @@ class SendVisibilityTest {
             });
         };
         onOneServer(true, (api, store) -> test.accept(api));
-        onOtherNode(true, test);
+        onOtherNode(true, (api, store) -> test.accept(api));
     }
 
     /** Each send begins while the consumer works on the message before, so none begins during a commit. */
@@ -504,13 +504,19 @@ class SendVisibilityTest {
     /** The client's next receive would queue behind that wait, and so never find the queue empty. */
     @Test
     void aDrainThatHasItsOneMessageDoesNotWaitForSends() {
-        onOneServer((api, store) -> {
+        BiConsumer<Broker, InMemoryVpnStore> test = (api, store) -> {
             VpnSpi vpn = ((MessageVpnAdapter) vpn(api)).vpn();
             storeBacklog(api, 1);
+            CountDownLatch delivered = new CountDownLatch(1);
             ConsumerHandler handler = (ConsumerHandler) Proxy.newProxyInstance(
                     ConsumerHandler.class.getClassLoader(),
                     new Class<?>[] {ConsumerHandler.class},
-                    (self, method, arguments) -> null);
+                    (self, method, arguments) -> {
+                        if (method.getName().equals("onDelivery")) {
+                            delivered.countDown();
+                        }
+                        return null;
+                    });
             NetworkReceiver receiver = vpn.openRemoteConnection(task -> new Thread(task).start())
                     .attach(((FlowAdapter) vpn(api).bind(selecting(""))).flow(), handler);
             CountDownLatch written = new CountDownLatch(1);
@@ -520,6 +526,7 @@ class SendVisibilityTest {
                 CompletableFuture<Integer> unusedCredit = new CompletableFuture<>();
 
                 receiver.addCredit(10);
+                Latches.await(delivered);
                 receiver.drainForOne(true, unusedCredit::complete);
 
                 assertThat(unusedCredit)
@@ -528,7 +535,9 @@ class SendVisibilityTest {
             } finally {
                 written.countDown();
             }
-        });
+        };
+        onOneServer(test);
+        onOtherNode(false, test);
     }
 
     @Test
@@ -769,14 +778,14 @@ class SendVisibilityTest {
     }
 
     private static void onOtherNode(Consumer<Broker> test) {
-        onOtherNode(false, test);
+        onOtherNode(false, (api, store) -> test.accept(api));
     }
 
-    private static void onOtherNode(boolean pollsAlwaysWait, Consumer<Broker> test) {
+    private static void onOtherNode(boolean pollsAlwaysWait, BiConsumer<Broker, InMemoryVpnStore> test) {
         try (InMemoryCluster cluster = InMemoryCluster.start(
                 2, settings -> settings.withSendWait(NO_LIMIT).withPollsAlwaysWait(pollsAlwaysWait))) {
             InMemoryCluster.Node other = cluster.node(cluster.node(0).owns(Broker.DEFAULT_VPN) ? 1 : 0);
-            run((api, store) -> test.accept(api), other.api(), cluster.catalog().store(Broker.DEFAULT_VPN));
+            run(test, other.api(), cluster.catalog().store(Broker.DEFAULT_VPN));
         }
     }
 

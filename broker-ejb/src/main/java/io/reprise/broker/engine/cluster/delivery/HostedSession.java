@@ -59,7 +59,7 @@ final class HostedSession {
     /** Whether the latest request has replaced an open wait. If it drains, the consumer's receive has timed out and asks once more. */
     private volatile boolean isLastTake;
 
-    /** Whether a message has been sent to a remote consumer since the latest request. A drain then waits for no more sends. */
+    /** Whether a remote consumer had a message at its latest request, or has been sent one since. A drain then waits for no more sends. */
     private volatile boolean isAnswered;
 
     /** When the latest request arrived. */
@@ -81,7 +81,6 @@ final class HostedSession {
 
     synchronized void credit(WireReader frame) {
         creditNanos = System.nanoTime();
-        isAnswered = false;
         forgetPrepared();
         long taken = frame.readVarLong();
         confirm(taken);
@@ -90,6 +89,7 @@ final class HostedSession {
         setDrain(Codecs.FLAG.read(frame));
         prefetchOnAck = Codecs.FLAG.read(frame);
         waits = Codecs.FLAG.read(frame);
+        isAnswered = waits && connection != null;
         isLastTake = wasWaiting && !prefetchOnAck && connection == null;
         BeanCommit.requestedOverLink(session, prefetchOnAck);
         resume();

@@ -58,11 +58,6 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     /** False if the latest take was a {@link Poll}. */
     private boolean waits;
 
-    /** Whether a remote consumer has got a message since its drain began. Its renewed credit is then no new {@link Poll}. */
-    private boolean isDrainAnswered;
-
-    private boolean isDraining;
-
     /** How many messages the latest request asked for, and how many of them have been taken. */
     private int requested;
 
@@ -99,13 +94,20 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     }
 
     @Override
-    public synchronized void request(int credit, boolean drain) {
-        isDrainAnswered &= drain;
-        isDraining = drain;
+    public void request(int credit, boolean drain) {
+        request(credit, drain, false);
+    }
+
+    @Override
+    public void requestRestOfDrain(int credit) {
+        request(credit, true, true);
+    }
+
+    private synchronized void request(int credit, boolean drain, boolean isAnswered) {
         if (credit == 0) {
             withdraw();
         } else if (!isEnded() && lastNotice != Notice.DRAINED && !inbox.hasGranted(credit, drain)) {
-            inbox.grant(credit, drain, false, isDrainAnswered);
+            inbox.grant(credit, drain, false, isAnswered);
         }
     }
 
@@ -159,9 +161,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     /** After a time-out the poll stays open, and its answer wakes the consumer. */
     private synchronized @Nullable Delivery takeNow(BooleanSupplier timedOut, boolean polls) {
         if (remote) {
-            Delivery next = lastNotice == Notice.DRAINED ? null : next();
-            isDrainAnswered |= isDraining && next != null;
-            return next;
+            return lastNotice == Notice.DRAINED ? null : next();
         }
         waits = !polls;
         while (flow.selective

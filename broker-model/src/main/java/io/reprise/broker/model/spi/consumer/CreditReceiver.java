@@ -55,10 +55,12 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
 
     private volatile long drainStartNanos;
 
-    /** Whether the drain's client wants only one message, and whether it has got that. */
+    /** Whether the drain's client wants only one message. */
     private volatile boolean drainsForOne;
 
+    /** Whether the drain's client has got a message. */
     private volatile boolean isDrainAnswered;
+
     private volatile boolean sessionClosed;
 
     /** True while the handler has a delivery. New credit then need not wake the delivery loop, which reads the credit next anyway. */
@@ -269,6 +271,10 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
         return onDrained != null;
     }
 
+    final boolean isDrainingAnswered() {
+        return isDraining() && isDrainAnswered;
+    }
+
     final void watchSession() {
         session.whenClosed(this::sessionClosed);
     }
@@ -321,7 +327,7 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
                 return;
             }
             Delivery next = left == 0 ? null : take(drain != null);
-            if (next != null && drainsForOne) {
+            if (next != null && (drain != null || drainsForOne)) {
                 isDrainAnswered = true;
             }
             if (next == null) {
@@ -341,7 +347,7 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
     private @Nullable Delivery take(boolean drain) {
         waiting |= !waitPolicy.linger().get().isZero() && session.requestReadAhead();
         SearchLimit limit = new SearchLimit();
-        boolean receives = drain && !isDrainAnswered;
+        boolean receives = drain && !(drainsForOne && isDrainAnswered);
         boolean polls = receives || waitPolicy.polling().getAsBoolean();
         BooleanSupplier timedOut = polls ? (ConsumerSession.Poll) limit::getAsBoolean : limit;
         OptionalLong start = receives

@@ -48,7 +48,12 @@ public final class NetworkReceiver extends CreditReceiver {
     /** Synchronized, so that the session never learns of credit that was revoked meanwhile. */
     @Override
     synchronized void reportCredit() {
-        if (remote != null) {
+        if (remote == null) {
+            return;
+        }
+        if (isDrainingAnswered()) {
+            remote.requestRestOfDrain(credit());
+        } else {
             remote.request(credit(), isDraining());
         }
     }
