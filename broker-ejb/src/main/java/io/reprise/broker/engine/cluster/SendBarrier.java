@@ -20,8 +20,14 @@ public interface SendBarrier {
      */
     boolean awaitForRead(long startNanos);
 
-    /** Returns whether a live subscriber's receive that has found nothing must end its loop, instead of waiting for the sends. */
-    boolean endsLoop(long startNanos, Predicate<TopicName> topics, PollLoop loop);
+    /**
+     * Waits before a live subscriber's receive that has found nothing looks again. Returns false if it must end its loop instead.
+     *
+     * @param client see {@link io.reprise.broker.engine.deliver.Pollers#polled}
+     * @param awaitSignals waits until the owner has signalled what it has applied
+     */
+    boolean awaitForReceive(
+            long startNanos, Predicate<TopicName> topics, PollLoop loop, Object client, Runnable awaitSignals);
 
     /** Returns how long the owner may make a receive wait for this node's sends; zero if there were none lately. */
     Duration waitAtOwner();

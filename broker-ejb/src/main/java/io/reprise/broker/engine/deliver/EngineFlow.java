@@ -349,6 +349,10 @@ public abstract class EngineFlow
                 acknowledged);
     }
 
+    BindRequest request() {
+        return request;
+    }
+
     boolean sharesClientSession(EngineFlow other) {
         return !request.clientSession().isEmpty() && request.clientSession().equals(other.request.clientSession());
     }

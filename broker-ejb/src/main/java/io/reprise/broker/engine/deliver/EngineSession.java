@@ -74,7 +74,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     private volatile @Nullable PollLoop pollLoop;
 
     // Used only by the receiving thread.
-    private final UrgentWaits urgentWaits = new UrgentWaits();
+    private final WaitBudget urgentWaits = new WaitBudget();
     private boolean hasTaken;
 
     /** Whether its next take prefetches nothing. Guarded by the {@link DispatchMonitor}. */
@@ -260,7 +260,20 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         return loop;
     }
 
-    UrgentWaits urgentWaits() {
+    /** Returns what identifies the program that polls, for {@link Pollers}. Only an application in this server polls on a thread of its own. */
+    Object client() {
+        EngineConnection remote = connection;
+        if (remote != null) {
+            return remote;
+        }
+        if (!beanCommit.isLinkedClient() && !flow.request().overHttp()) {
+            return Thread.currentThread();
+        }
+        String clientSession = flow.request().clientSession();
+        return clientSession.isEmpty() ? pollLoop() : clientSession;
+    }
+
+    WaitBudget urgentWaits() {
         return urgentWaits;
     }
 

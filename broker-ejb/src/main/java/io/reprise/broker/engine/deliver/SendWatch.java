@@ -28,6 +28,22 @@ public final class SendWatch<S> {
     }
 
     /**
+     * Runs a wait, and returns whether a matching send was made meanwhile.
+     *
+     * @param filter runs on senders' threads
+     */
+    public boolean seesDuring(Runnable wait, Predicate<S> filter) {
+        CompletableFuture<Boolean> seen = new CompletableFuture<>();
+        looking.put(seen, filter);
+        try {
+            wait.run();
+            return seen.isDone();
+        } finally {
+            looking.remove(seen);
+        }
+    }
+
+    /**
      * Waits for the earlier sends and a little longer, and returns whether a further send was made meanwhile. It does not wait if the loop expects one.
      *
      * @param oldestNanos when the first of the earlier sends began

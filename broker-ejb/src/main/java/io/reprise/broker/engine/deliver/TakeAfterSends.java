@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a receive see the {@link UnappliedSends} that began before it. It waits only if it would otherwise get nothing, or a message that
- * such a send overtakes or replaces. {@link UrgentWaits} limits the waits for other threads' urgent messages. Used by the session's receiving thread.
+ * such a send overtakes or replaces. A {@link WaitBudget} limits the waits for other threads' urgent messages. Used by the session's receiving thread.
  *
  * @param startNanos when the receive began
  * @param take takes from what has been applied
@@ -30,17 +30,19 @@ record TakeAfterSends(EngineSession session, long startNanos, Supplier<@Nullable
         if (taken == null || earlier.isEmpty()) {
             return taken;
         }
-        boolean mayWait = session.urgentWaits().areAllowed();
+        boolean mayWait = session.urgentWaits().allowsWait();
         List<Send> preceding = earlier.stream()
                 .filter(send -> replaces(send.message(), taken.message(), settings)
-                        || ((mayWait || send.isOfCallingThread(isRemote()))
+                        || ((mayWait || send.isOf(session.client()))
                                 && overtakes(send.message(), taken.message(), settings)))
                 .toList();
         if (preceding.isEmpty()) {
             return taken;
         }
         taken.release();
-        session.urgentWaits().count(() -> preceding.forEach(Send::await));
+        long waitStartNanos = System.nanoTime();
+        preceding.forEach(Send::await);
+        session.urgentWaits().charge(waitStartNanos);
         return take.get();
     }
 
@@ -58,7 +60,7 @@ record TakeAfterSends(EngineSession session, long startNanos, Supplier<@Nullable
     @Nullable
     EngineDelivery afterWaiting(PollLoop loop) {
         return !session.isEnded()
-                        && session.context().sends().awaitForReceive(startNanos, wantedSends(), loop, isRemote())
+                        && session.context().sends().awaitForReceive(startNanos, wantedSends(), loop, session.client())
                 ? inOrder()
                 : null;
     }
@@ -79,11 +81,6 @@ record TakeAfterSends(EngineSession session, long startNanos, Supplier<@Nullable
                 || (settings.respectMsgPriorityEnabled()
                         && (session.context().sends().hasPriorities()
                                 || session.dispatch().sessionDispatcher().hasPriorities()));
-    }
-
-    /** Such clients' sends and takes run on the broker's pools. */
-    private boolean isRemote() {
-        return session.isRemote() || session.beanCommit().isLinkedClient();
     }
 
     private boolean overtakes(Message sent, Message taken, EndpointSettings settings) {

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.configuration.EngineSettings;
+import io.reprise.broker.engine.deliver.Pollers.Poller;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.spi.ReadStart;
@@ -22,9 +23,12 @@ import java.util.function.Predicate;
  * bounded by the intake and one entry. Thread-safe; the committer must not wait.
  */
 public final class UnappliedSends {
+    private static final int MAX_FURTHER_SENDS_CHECKED = 1_000;
+
     private final Queue<Send> sends = new ConcurrentLinkedQueue<>();
     private final AtomicInteger prioritized = new AtomicInteger();
     private final SendWatch<Send> watch = new SendWatch<>();
+    private final Pollers<Send> pollers = new Pollers<>();
     private final boolean pollsAlwaysWait;
     private final long readWaitNanos;
     private final long statisticsWaitNanos;
@@ -71,9 +75,9 @@ public final class UnappliedSends {
             return message;
         }
 
-        /** @param isRemote whether the caller runs on a pool of the broker, where a shared thread means nothing */
-        boolean isOfCallingThread(boolean isRemote) {
-            return !isRemote && senderThreadId == Thread.currentThread().getId();
+        /** Only a client that is identified by its thread is known to be the sender. */
+        boolean isOf(Object client) {
+            return client instanceof Thread thread && thread.getId() == senderThreadId;
         }
 
         private boolean isOn(Predicate<TopicName> topics) {
@@ -151,24 +155,42 @@ public final class UnappliedSends {
     }
 
     /** Like {@link #awaitForReceive}, for a live subscriber. */
-    public boolean awaitTopics(long startNanos, Predicate<TopicName> topics, PollLoop loop, boolean isRemote) {
-        return awaitForReceive(startNanos, send -> send.isOn(topics), loop, isRemote);
+    public boolean awaitTopics(long startNanos, Predicate<TopicName> topics, PollLoop loop, Object client) {
+        return awaitForReceive(startNanos, send -> send.isOn(topics), loop, client);
     }
 
     /**
      * Waits before a receive looks again. Returns false if the receive must end its loop instead.
      *
      * @param filter also runs on senders' threads
-     * @param isRemote see {@link Send#isOfCallingThread}
+     * @param client see {@link Pollers#polled}
      */
-    boolean awaitForReceive(long startNanos, Predicate<Send> filter, PollLoop loop, boolean isRemote) {
+    boolean awaitForReceive(long startNanos, Predicate<Send> filter, PollLoop loop, Object client) {
         List<Send> earlier = before(startNanos, filter);
-        boolean mustSeeAll = pollsAlwaysWait || earlier.stream().anyMatch(send -> send.isOfCallingThread(isRemote));
-        if (!earlier.isEmpty() && !mustSeeAll && goesOn(startNanos, earlier, filter, loop)) {
-            return false;
+        if (pollsAlwaysWait || sends.isEmpty() || earlier.stream().anyMatch(send -> send.isOf(client))) {
+            earlier.forEach(Send::await);
+            return true;
         }
-        earlier.forEach(Send::await);
-        return true;
+        Poller<Send> poller = pollers.polled(client, loop, filter);
+        if (earlier.isEmpty() || !poller.mayWait()) {
+            return true;
+        }
+        long waitStartNanos = System.nanoTime();
+        boolean goesOn = goesOn(startNanos, earlier, filter, loop);
+        if (!goesOn) {
+            earlier.forEach(Send::await);
+        }
+        if (goesOn || isAnySince(startNanos, poller.wanted())) {
+            poller.waitedBesideSender(waitStartNanos);
+        }
+        return !goesOn;
+    }
+
+    private boolean isAnySince(long startNanos, Predicate<Send> filter) {
+        return sends.stream()
+                .filter(send -> send.submittedNanos - startNanos > 0)
+                .limit(MAX_FURTHER_SENDS_CHECKED)
+                .anyMatch(filter);
     }
 
     private boolean goesOn(long startNanos, List<Send> earlier, Predicate<Send> filter, PollLoop loop) {

@@ -409,8 +409,9 @@ public final class EngineVpn implements VpnSpi {
         if (epoch == null) {
             return true;
         }
-        boolean isRemote = !client.name().isEmpty();
-        if (!epoch.core().sends().awaitTopics(startNanos, topics::matches, loop, isRemote)) {
+        // A remote client's receives run on a pool of the broker.
+        Object poller = client.name().isEmpty() ? Thread.currentThread() : client.name();
+        if (!epoch.core().sends().awaitTopics(startNanos, topics::matches, loop, poller)) {
             return false;
         }
         epoch.live().catchUp();

@@ -78,6 +78,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
@@ -314,11 +316,11 @@ class SendVisibilityTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aLoopOfPollsSeesWhatPrecedesItAndEndsBesideASteadySender(boolean timed) {
-        Consumer<Broker> test = api -> {
+        ObjIntConsumer<Broker> test = (api, loops) -> {
             DeliverySession session = consume(api);
 
             whileSending(api, message(), () -> {
-                for (int loop = 0; loop < 3; loop++) {
+                for (int loop = 0; loop < loops; loop++) {
                     send(api, SENT, message().text("own"));
                     List<String> received = Stream.generate(() -> poll(session, timed))
                             .takeWhile(Objects::nonNull)
@@ -328,8 +330,9 @@ class SendVisibilityTest {
                 }
             });
         };
-        onOneServer(test);
-        onOtherNode(test);
+        onOneServer(api -> test.accept(api, 3));
+        // The owner cannot tell this thread's sends from others, so further loops could use up the budget for waits.
+        onOtherNode(api -> test.accept(api, 1));
     }
 
     @ParameterizedTest
@@ -341,7 +344,7 @@ class SendVisibilityTest {
                     .limit(STEADY_SENDS)
                     .toList();
 
-            whileSending(api, message(), index -> returned.get(index).countDown(), () -> {
+            whileSending(api, index -> message(), index -> returned.get(index).countDown(), () -> {
                 for (int i = 0; i < 40; i++) {
                     Latches.await(returned.get(i));
                     assertThat(poll(session, timed)).as("poll %d", i).isNotNull();
@@ -441,6 +444,65 @@ class SendVisibilityTest {
         };
         onOneServer(test);
         onOtherNode(test);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLoopOfBatchesEndsWithAnEmptyOneBesideASteadySender(boolean timed) {
+        Consumer<Broker> test = api -> {
+            DeliverySession session = consume(api);
+
+            whileSending(api, message(), () -> count(() -> count(() -> poll(session, timed)) > 0 ? "a batch" : null));
+        };
+        onOneServer(test);
+        onOtherNode(test);
+    }
+
+    /** No queue gets a second message while its first is on its way to the disk. */
+    @Test
+    void aLoopOverManyQueuesEndsWithAnEmptyRoundBesideASteadySender() {
+        Consumer<Broker> test = api -> {
+            List<String> names = IntStream.range(0, 16).mapToObj(i -> "q" + i).toList();
+            names.forEach(name -> administration(api).createEndpoint(QUEUE, name, queue(), TestVpn.filters(name)));
+            List<DeliverySession> sessions = names.stream()
+                    .map(name -> new BindRequest(
+                            QUEUE, name, "test", "", Prefetch.INHERIT, RedeliveryOverride.NONE, List.of(), "session"))
+                    .map(request -> vpn(api).bind(request).openSession())
+                    .toList();
+
+            whileSending(
+                    api,
+                    index -> message(names.get(index % names.size())),
+                    index -> {},
+                    () -> count(() -> sessions.stream()
+                            .map(DeliverySession::receiveNow)
+                            .filter(Objects::nonNull)
+                            .reduce((first, second) -> second)
+                            .orElse(null)));
+        };
+        onOneServer(test);
+        onOtherNode(test);
+    }
+
+    /** Their waits overlap each other's sends for longer than a poller's budget. */
+    @Test
+    void pollersOfDifferentQueuesEachSeeTheirOwnSender() {
+        Consumer<Broker> test = api -> Stream.of("a", "b", "c")
+                .map(name -> CompletableFuture.runAsync(() -> sendAndPoll(api, name), task -> new Thread(task).start()))
+                .toList()
+                .forEach(CompletableFuture::join);
+        onOneServer(test);
+        onOtherNode(test);
+    }
+
+    private static void sendAndPoll(Broker api, String name) {
+        administration(api).createEndpoint(QUEUE, name, queue(), TestVpn.filters(name));
+        DeliverySession session =
+                vpn(api).bind(new BindRequest(QUEUE, name, "test")).openSession();
+        for (int i = 0; i < 30; i++) {
+            CompletableFuture.runAsync(() -> send(api, 1, message(name))).join();
+            assertThat(session.receiveNow()).as("poll %d of %s", i, name).isNotNull();
+        }
     }
 
     /** Spring's {@code JmsTemplate} receives in this way. */
@@ -568,11 +630,8 @@ class SendVisibilityTest {
         Consumer<Broker> test = api -> {
             administration(api).createEndpoint(QUEUE, "other", queue(), TestVpn.filters("other"));
             DeliverySession session = consume(api);
-            MessageBuilder elsewhere = Message.to(TopicName.of("other"))
-                    .deliveryMode(DeliveryMode.NON_PERSISTENT)
-                    .text("m");
 
-            whileSending(api, elsewhere, () -> {
+            whileSending(api, message("other"), () -> {
                 for (int i = 0; i < 6; i++) {
                     CompletableFuture.runAsync(() -> send(api, 1, message())).join();
                     LockSupport.parkNanos(SLOW_DISK.toNanos() / 10);
@@ -590,17 +649,18 @@ class SendVisibilityTest {
     }
 
     private static void whileSending(Broker api, MessageBuilder message, Runnable reader) {
-        whileSending(api, message, index -> {}, reader);
+        whileSending(api, index -> message, index -> {}, reader);
     }
 
     /** Another thread sends about four messages during each commit. The reader must finish before that thread has. */
-    private static void whileSending(Broker api, MessageBuilder message, IntConsumer afterEach, Runnable reader) {
+    private static void whileSending(
+            Broker api, IntFunction<MessageBuilder> message, IntConsumer afterEach, Runnable reader) {
         AtomicBoolean done = new AtomicBoolean();
         CountDownLatch begun = new CountDownLatch(1);
         CompletableFuture<Integer> sent = CompletableFuture.supplyAsync(() -> {
             int count = 0;
             for (; count < STEADY_SENDS && !done.get(); count++) {
-                send(api, 1, message);
+                send(api, 1, message.apply(count));
                 afterEach.accept(count);
                 begun.countDown();
                 LockSupport.parkNanos(SLOW_DISK.toNanos() / 4);
@@ -806,7 +866,11 @@ class SendVisibilityTest {
     }
 
     private static MessageBuilder message() {
-        return Message.to(TopicName.of("t"))
+        return message("t");
+    }
+
+    private static MessageBuilder message(String topic) {
+        return Message.to(TopicName.of(topic))
                 .deliveryMode(DeliveryMode.NON_PERSISTENT)
                 .text("m");
     }

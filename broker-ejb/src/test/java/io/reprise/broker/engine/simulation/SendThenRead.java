@@ -37,6 +37,7 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
         POLL,
         SHORT_RECEIVE,
         POLL_BESIDE_SENDER,
+        BATCHES_BESIDE_SENDER,
         BROWSER,
         STATISTICS,
         PURGE
@@ -59,7 +60,8 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
                     .deliveryMode(DeliveryMode.NON_PERSISTENT)
                     .text("")
                     .build();
-            world.deployment.store().slowAppends(reader == Reader.POLL_BESIDE_SENDER ? SLOWER_DISK : SLOW_DISK);
+            boolean isBesideSender = reader == Reader.POLL_BESIDE_SENDER || reader == Reader.BATCHES_BESIDE_SENDER;
+            world.deployment.store().slowAppends(isBesideSender ? SLOWER_DISK : SLOW_DISK);
             for (int i = 0; i < messages; i++) {
                 vpn.commit(WorkUnit.sending(message)).orThrow();
             }
@@ -74,7 +76,8 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
         return switch (reader) {
             case POLL -> receive(vpn, queue, Duration.ZERO);
             case SHORT_RECEIVE -> receive(vpn, queue, Duration.ofNanos(1));
-            case POLL_BESIDE_SENDER -> pollBesideSender(vpn, queue, message);
+            case POLL_BESIDE_SENDER -> pollBesideSender(vpn, queue, message, false);
+            case BATCHES_BESIDE_SENDER -> pollBesideSender(vpn, queue, message, true);
             case BROWSER -> count(vpn.browse(EndpointKind.QUEUE, queue, "")::next);
             case STATISTICS ->
                 vpn.endpoints().endpointStatistics(EndpointKind.QUEUE, queue).totalMsgCount();
@@ -90,10 +93,11 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
     }
 
     /**
-     * Another thread goes on sending. The loop must get every message whose send returned before it began, and end before that thread gives up. It may
-     * end with a message outstanding only if the thread has begun another send during the last poll.
+     * Another thread goes on sending. The loop must get every message whose send returned before it began, and end before that thread gives up.
+     *
+     * @param inBatches whether the loop goes on after a null, until a whole batch is empty
      */
-    private long pollBesideSender(MessageVpn vpn, String queue, Message message) {
+    private long pollBesideSender(MessageVpn vpn, String queue, Message message, boolean inBatches) {
         AtomicInteger returned = new AtomicInteger(messages);
         AtomicBoolean done = new AtomicBoolean();
         CompletableFuture<Boolean> wasStopped = CompletableFuture.supplyAsync(() -> {
@@ -104,22 +108,21 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
             }
             return done.get();
         });
-        int received = -1;
+        long received = 0;
         int beforeLoop;
-        int beforePoll;
         try (Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, queue, "reader"));
                 DeliverySession session = flow.openSession()) {
             beforeLoop = returned.get();
+            long batch;
             do {
-                received++;
-                beforePoll = returned.get();
-            } while (session.take(Duration.ZERO) != null);
+                batch = count(() -> session.take(Duration.ZERO));
+                received += batch;
+            } while (inBatches && batch > 0);
         } finally {
             done.set(true);
         }
         Violation.check(wasStopped.join(), "end of a loop of polls", "it went on for %d messages", received);
-        int expected = returned.get() > beforePoll ? beforeLoop : beforePoll;
-        return messages - Math.max(0, expected - received);
+        return messages - Math.max(0, beforeLoop - received);
     }
 
     private static long count(Supplier<?> next) {

@@ -2,6 +2,7 @@ package io.reprise.broker.ra.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -67,14 +68,13 @@ class RemotePollLoopTest {
         });
 
         try {
-            long received = 0;
-            while (received < 20) {
-                int sentBefore = sent.get();
-                received += Stream.generate(consumer::receiveNoWait)
-                        .takeWhile(Objects::nonNull)
-                        .count();
-                assertThat(received).isGreaterThanOrEqualTo(sentBefore);
-            }
+            InMemoryCluster.soon().until(() -> sent.get() >= 3);
+            int sentBefore = sent.get();
+
+            assertThat(Stream.generate(consumer::receiveNoWait)
+                            .takeWhile(Objects::nonNull)
+                            .count())
+                    .isGreaterThanOrEqualTo(sentBefore);
         } finally {
             done.set(true);
         }

@@ -238,24 +238,27 @@ record RoutedVpn(
         return new NetworkReceivers(this, new RoutedConnection(), executor);
     }
 
-    /** The owner answers a read of snapshots only after it has signalled the subscribers of earlier messages. */
     @Override
     public boolean awaitSends(TopicFilter topics, long startNanos, PollLoop loop) {
         if (!(vpn.route().target() instanceof Target.Remote owner)) {
             return local.awaitSends(topics, startNanos, loop);
         }
-        SendBarrier barrier = SendBarrier.of(owner.link());
-        if (barrier.endsLoop(startNanos, topic -> !topic.isQueueTopic() && topics.matches(topic), loop)) {
-            return false;
+        return SendBarrier.of(owner.link())
+                .awaitForReceive(
+                        startNanos,
+                        topic -> !topic.isQueueTopic() && topics.matches(topic),
+                        loop,
+                        clientName == null ? Thread.currentThread() : clientName,
+                        this::awaitSignals);
+    }
+
+    /** The owner answers a read of snapshots only after it has signalled the subscribers of earlier messages. */
+    private void awaitSignals() {
+        try {
+            RoutedManagement.of(routes, name()).administration().snapshot("");
+        } catch (BrokerException ownerHasLeft) {
+            // The subscription has ended with the link.
         }
-        if (barrier.awaitForRead(startNanos)) {
-            try {
-                RoutedManagement.of(routes, name()).administration().snapshot("");
-            } catch (BrokerException ownerHasLeft) {
-                // The subscription has ended with the link.
-            }
-        }
-        return true;
     }
 
     @Override

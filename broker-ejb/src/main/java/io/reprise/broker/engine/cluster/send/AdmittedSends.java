@@ -5,6 +5,8 @@ import io.reprise.broker.engine.cluster.LinkHandler;
 import io.reprise.broker.engine.cluster.SendBarrier;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.engine.configuration.EngineSettings;
+import io.reprise.broker.engine.deliver.Pollers;
+import io.reprise.broker.engine.deliver.Pollers.Poller;
 import io.reprise.broker.engine.deliver.SendWatch;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -15,6 +17,7 @@ import io.reprise.broker.model.work.Uninterruptibly;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +36,7 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     private @Nullable Long probedSinceNanos;
 
     private final SendWatch<TopicName> watch = new SendWatch<>();
+    private final Pollers<TopicName> pollers = new Pollers<>();
 
     private @Nullable Long latestAdmittedNanos;
     private long probeStartNanos;
@@ -55,14 +59,38 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     }
 
     @Override
-    public boolean endsLoop(long startNanos, Predicate<TopicName> topics, PollLoop loop) {
+    public boolean awaitForReceive(
+            long startNanos, Predicate<TopicName> topics, PollLoop loop, Object client, Runnable awaitSignals) {
+        Runnable wait = () -> {
+            if (awaitForRead(startNanos)) {
+                awaitSignals.run();
+            }
+        };
         Long oldestNanos = oldestNanos();
-        // The latest send may be on another topic, so the oldest stands for all. They are not counted.
-        return !settings.pollsAlwaysWait()
-                && oldestNanos != null
-                && isBefore(oldestNanos, startNanos)
-                && loop.looks(startNanos, oldestNanos, oldestNanos, Integer.MAX_VALUE)
-                && watch.goesOn(loop, oldestNanos, topics, () -> awaitForRead(startNanos));
+        if (settings.pollsAlwaysWait() || oldestNanos == null) {
+            wait.run();
+            return true;
+        }
+        Poller<TopicName> poller = pollers.polled(client, loop, topics);
+        if (!poller.mayWait()) {
+            return true;
+        }
+        long waitStartNanos = System.nanoTime();
+        Predicate<TopicName> wanted = poller.wanted();
+        AtomicBoolean goesOn = new AtomicBoolean();
+        Runnable lookOrWait = () -> {
+            // The latest send may be on another topic, so the oldest stands for all. They are not counted.
+            goesOn.set(isBefore(oldestNanos, startNanos)
+                    && loop.looks(startNanos, oldestNanos, oldestNanos, Integer.MAX_VALUE)
+                    && watch.goesOn(loop, oldestNanos, topics, () -> awaitForRead(startNanos)));
+            if (!goesOn.get()) {
+                wait.run();
+            }
+        };
+        if (watch.seesDuring(lookOrWait, wanted)) {
+            poller.waitedBesideSender(waitStartNanos);
+        }
+        return !goesOn.get();
     }
 
     private synchronized @Nullable Long oldestNanos() {

@@ -18,7 +18,8 @@ public final class PollLoop {
     /** Earlier looks end with the commit, because the loop of a consumer that has time to spare ends unaided. */
     private static final int WAITS_FOR_A_SHORT_LOOK = 4;
 
-    private static final int LATE_WAITS_FOR_A_LONG_LOOK = 32;
+    private static final int WAITS_FOR_A_LONG_LOOK = 8;
+    private static final int LATE_WAITS_TO_SEEM_BUSY = 32;
 
     /** A longer pause of the consumer begins a new loop, and no look lasts longer. */
     private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
@@ -100,7 +101,7 @@ public final class PollLoop {
             busyIntervalNanos = servingNanos / served;
         }
         expectsFurtherSend = hasSeenSlowSender && hasBeenBehind && isLateForOneSend;
-        if (lateWaitsInARow >= LATE_WAITS_FOR_A_LONG_LOOK) {
+        if (lateWaitsInARow >= LATE_WAITS_TO_SEEM_BUSY) {
             intervalNanos = servingNanos;
         } else {
             intervalNanos = isLateForOneSend ? busyIntervalNanos : 0;
@@ -122,10 +123,11 @@ public final class PollLoop {
 
     /** Returns how long a look goes on once the sends are stored. */
     public long patienceNanos(long oldestNanos) {
-        if (intervalNanos == 0 && waits < WAITS_FOR_A_SHORT_LOOK) {
+        if (waits < WAITS_FOR_A_SHORT_LOOK) {
             return 0;
         }
-        return Math.min(MAX_PAUSE_NANOS, 2 * Math.max(nanoTime.getAsLong() - oldestNanos, intervalNanos));
+        long commitNanos = nanoTime.getAsLong() - oldestNanos;
+        return Math.min(MAX_PAUSE_NANOS, 2 * commitNanos + (waits < WAITS_FOR_A_LONG_LOOK ? 0 : intervalNanos));
     }
 
     /** Records a message that a remote client has got ahead of its receives, which then do not reach the broker. */

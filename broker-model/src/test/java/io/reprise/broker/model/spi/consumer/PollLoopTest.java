@@ -44,7 +44,7 @@ class PollLoopTest {
     void aConsumerThatIsAlwaysBusyUntilAfterTheSendLooksForASlowSendersNext() {
         looksIn(33, 50 * MILLISECOND, MILLISECOND);
 
-        assertThat(loop.patienceNanos(nowNanos - COMMIT)).isEqualTo(2 * (50 * MILLISECOND + COMMIT));
+        assertThat(loop.patienceNanos(nowNanos - COMMIT)).isEqualTo(50 * MILLISECOND + 3 * COMMIT);
     }
 
     @Test
@@ -56,25 +56,23 @@ class PollLoopTest {
         assertThat(loop.patienceNanos(nowNanos - COMMIT)).isEqualTo(2 * COMMIT);
     }
 
+    /** A worker that fetches the next step of its job must not wait for a further one. */
     @Test
-    void aConsumerThatHasBeenBehindLooksForTwiceItsTimeForAMessage() {
-        for (int message = 0; message < 3; message++) {
-            nowNanos += 50 * MILLISECOND;
-            loop.took(nowNanos, MESSAGE);
-        }
+    void aShortLoopNeverLooksForLong() {
+        loop.took(nowNanos, MESSAGE);
 
-        assertThat(looksIn(1, 50 * MILLISECOND, MILLISECOND)).containsExactly(1);
-        assertThat(loop.patienceNanos(nowNanos - COMMIT)).isEqualTo(100 * MILLISECOND);
+        assertThat(looksIn(1, 300 * MILLISECOND, MILLISECOND)).containsExactly(1);
+        assertThat(loop.patienceNanos(nowNanos - COMMIT)).isZero();
     }
 
     @Test
-    void beingBehindCountsUntilTheNextLook() {
+    void aConsumerThatHasBeenBehindSinceItsLastLookAddsItsTimeForAMessage() {
         looksIn(5, 50 * MILLISECOND, MILLISECOND);
         nowNanos += 50 * MILLISECOND;
         loop.took(nowNanos, MESSAGE);
 
         assertThat(looksIn(4, 50 * MILLISECOND, MILLISECOND)).containsExactly(4);
-        assertThat(loop.patienceNanos(nowNanos - COMMIT)).isEqualTo(100 * MILLISECOND + COMMIT);
+        assertThat(loop.patienceNanos(nowNanos - COMMIT)).isEqualTo(50 * MILLISECOND + COMMIT / 2 + 2 * COMMIT);
 
         looksIn(8, 50 * MILLISECOND, MILLISECOND);
         assertThat(loop.patienceNanos(nowNanos - COMMIT)).isEqualTo(2 * COMMIT);
