@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.cluster;
 
+import io.reprise.broker.engine.deliver.Poller;
 import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
@@ -23,11 +24,10 @@ public interface SendBarrier {
     /**
      * Waits before a live subscriber's receive that has found nothing looks again. Returns false if it must end its loop instead.
      *
-     * @param client see {@link io.reprise.broker.engine.deliver.Pollers#polled}
      * @param awaitSignals waits until the owner has signalled what it has applied
      */
     boolean awaitForReceive(
-            long startNanos, Predicate<TopicName> topics, PollLoop loop, Object client, Runnable awaitSignals);
+            long startNanos, Predicate<TopicName> topics, PollLoop loop, Poller poller, Runnable awaitSignals);
 
     /** Returns how long the owner may make a receive wait for this node's sends; zero if there were none lately. */
     Duration waitAtOwner();

@@ -349,6 +349,10 @@ public abstract class EngineFlow
                 acknowledged);
     }
 
+    ClientCounters client() {
+        return client;
+    }
+
     BindRequest request() {
         return request;
     }

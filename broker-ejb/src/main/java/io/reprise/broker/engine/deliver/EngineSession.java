@@ -260,17 +260,18 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         return loop;
     }
 
-    /** Returns what identifies the program that polls, for {@link Pollers}. Only an application in this server polls on a thread of its own. */
-    Object client() {
+    /** Only an application in this server polls on a thread of its own. */
+    Poller poller() {
+        Object source = flow.scan() == null ? dispatch : pollLoop();
         EngineConnection remote = connection;
         if (remote != null) {
-            return remote;
+            return new Poller(source, remote, flow.client().name());
         }
         if (!beanCommit.isLinkedClient() && !flow.request().overHttp()) {
-            return Thread.currentThread();
+            return Poller.onCallingThread(source);
         }
         String clientSession = flow.request().clientSession();
-        return clientSession.isEmpty() ? pollLoop() : clientSession;
+        return new Poller(source, clientSession.isEmpty() ? source : clientSession, "");
     }
 
     WaitBudget urgentWaits() {

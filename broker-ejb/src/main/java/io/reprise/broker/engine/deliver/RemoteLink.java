@@ -148,6 +148,11 @@ final class RemoteLink implements RemoteSession {
     }
 
     @Override
+    public void requestRestOfDrain(int credit) {
+        request(credit, true);
+    }
+
+    @Override
     public boolean isFetching(boolean drain) {
         return false;
     }

@@ -2,18 +2,23 @@ package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.work.Uninterruptibly;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * Shows a {@link PollLoop} that looks for a further send whether there is one [LOG.md L5]. It has one entry for each thread that is looking. Thread-safe.
+ * Shows a {@link PollLoop} that looks for a further send whether there is one [LOG.md L5]. It has up to two entries for each thread that is looking. Thread-safe.
  *
  * @param <S> what is known of a send
  */
 public final class SendWatch<S> {
+    static final int MAX_RECORDED = 256;
+
     private final Map<CompletableFuture<Boolean>, Predicate<S>> looking = new ConcurrentHashMap<>();
 
     /** Call it before a non-persistent send returns. Does not block. */
@@ -27,19 +32,16 @@ public final class SendWatch<S> {
         }
     }
 
-    /**
-     * Runs a wait, and returns whether a matching send was made meanwhile.
-     *
-     * @param filter runs on senders' threads
-     */
-    public boolean seesDuring(Runnable wait, Predicate<S> filter) {
-        CompletableFuture<Boolean> seen = new CompletableFuture<>();
-        looking.put(seen, filter);
+    /** Runs a wait, and returns the first sends that were made meanwhile. */
+    public List<S> sentDuring(Runnable wait) {
+        BlockingQueue<S> sent = new LinkedBlockingQueue<>(MAX_RECORDED);
+        CompletableFuture<Boolean> key = new CompletableFuture<>();
+        looking.put(key, sent::offer);
         try {
             wait.run();
-            return seen.isDone();
+            return List.copyOf(sent);
         } finally {
-            looking.remove(seen);
+            looking.remove(key);
         }
     }
 

@@ -33,7 +33,7 @@ record TakeAfterSends(EngineSession session, long startNanos, Supplier<@Nullable
         boolean mayWait = session.urgentWaits().allowsWait();
         List<Send> preceding = earlier.stream()
                 .filter(send -> replaces(send.message(), taken.message(), settings)
-                        || ((mayWait || send.isOf(session.client()))
+                        || ((mayWait || send.isOfThread(session.poller()))
                                 && overtakes(send.message(), taken.message(), settings)))
                 .toList();
         if (preceding.isEmpty()) {
@@ -60,7 +60,7 @@ record TakeAfterSends(EngineSession session, long startNanos, Supplier<@Nullable
     @Nullable
     EngineDelivery afterWaiting(PollLoop loop) {
         return !session.isEnded()
-                        && session.context().sends().awaitForReceive(startNanos, wantedSends(), loop, session.client())
+                        && session.context().sends().awaitForReceive(startNanos, wantedSends(), loop, session.poller())
                 ? inOrder()
                 : null;
     }

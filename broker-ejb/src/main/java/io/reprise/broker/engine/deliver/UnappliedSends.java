@@ -1,7 +1,6 @@
 package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.configuration.EngineSettings;
-import io.reprise.broker.engine.deliver.Pollers.Poller;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.spi.ReadStart;
@@ -23,12 +22,10 @@ import java.util.function.Predicate;
  * bounded by the intake and one entry. Thread-safe; the committer must not wait.
  */
 public final class UnappliedSends {
-    private static final int MAX_FURTHER_SENDS_CHECKED = 1_000;
-
     private final Queue<Send> sends = new ConcurrentLinkedQueue<>();
     private final AtomicInteger prioritized = new AtomicInteger();
     private final SendWatch<Send> watch = new SendWatch<>();
-    private final Pollers<Send> pollers = new Pollers<>();
+    private final PollBudgets<Send> budgets = new PollBudgets<>();
     private final boolean pollsAlwaysWait;
     private final long readWaitNanos;
     private final long statisticsWaitNanos;
@@ -45,13 +42,15 @@ public final class UnappliedSends {
     /** One send, from before it is queued until it has been applied or has failed. */
     public final class Send {
         private final Message message;
+        private final String clientName;
         private final long submittedNanos = System.nanoTime();
         private final long senderThreadId = Thread.currentThread().getId();
         private final CompletableFuture<Boolean> finished = new CompletableFuture<>();
         private volatile long[] endpointIds;
         private volatile long answeredNanos = submittedNanos;
 
-        private Send(Message message, long[] endpointIds) {
+        private Send(Message message, long[] endpointIds, String clientName) {
+            this.clientName = clientName;
             this.message = message;
             this.endpointIds = endpointIds;
         }
@@ -75,9 +74,8 @@ public final class UnappliedSends {
             return message;
         }
 
-        /** Only a client that is identified by its thread is known to be the sender. */
-        boolean isOf(Object client) {
-            return client instanceof Thread thread && thread.getId() == senderThreadId;
+        boolean isOfThread(Poller poller) {
+            return poller.client() instanceof Thread thread && thread.getId() == senderThreadId;
         }
 
         private boolean isOn(Predicate<TopicName> topics) {
@@ -109,8 +107,8 @@ public final class UnappliedSends {
     }
 
     /** Registers a send that is about to be queued, with the endpoints to which it is expected to go. */
-    public Send add(Message message, long[] endpointIds) {
-        Send send = new Send(message, endpointIds);
+    public Send add(Message message, long[] endpointIds, String clientName) {
+        Send send = new Send(message, endpointIds, clientName);
         if (message.priority() != Message.DEFAULT_PRIORITY) {
             prioritized.incrementAndGet();
         }
@@ -155,42 +153,36 @@ public final class UnappliedSends {
     }
 
     /** Like {@link #awaitForReceive}, for a live subscriber. */
-    public boolean awaitTopics(long startNanos, Predicate<TopicName> topics, PollLoop loop, Object client) {
-        return awaitForReceive(startNanos, send -> send.isOn(topics), loop, client);
+    public boolean awaitTopics(long startNanos, Predicate<TopicName> topics, PollLoop loop, Poller poller) {
+        return awaitForReceive(startNanos, send -> send.isOn(topics), loop, poller);
     }
 
     /**
      * Waits before a receive looks again. Returns false if the receive must end its loop instead.
      *
      * @param filter also runs on senders' threads
-     * @param client see {@link Pollers#polled}
      */
-    boolean awaitForReceive(long startNanos, Predicate<Send> filter, PollLoop loop, Object client) {
+    boolean awaitForReceive(long startNanos, Predicate<Send> filter, PollLoop loop, Poller poller) {
         List<Send> earlier = before(startNanos, filter);
-        if (pollsAlwaysWait || sends.isEmpty() || earlier.stream().anyMatch(send -> send.isOf(client))) {
+        if (pollsAlwaysWait || sends.isEmpty() || earlier.stream().anyMatch(send -> send.isOfThread(poller))) {
             earlier.forEach(Send::await);
             return true;
         }
-        Poller<Send> poller = pollers.polled(client, loop, filter);
-        if (earlier.isEmpty() || !poller.mayWait()) {
+        boolean isOfConnection = !poller.connectionName().isEmpty()
+                && earlier.stream().anyMatch(send -> send.clientName.equals(poller.connectionName()));
+        PollBudgets<Send>.Wait wait = budgets.polled(poller, loop, filter, isOfConnection);
+        if (earlier.isEmpty() || !wait.isAllowed()) {
             return true;
         }
-        long waitStartNanos = System.nanoTime();
         boolean goesOn = goesOn(startNanos, earlier, filter, loop);
         if (!goesOn) {
             earlier.forEach(Send::await);
         }
-        if (goesOn || isAnySince(startNanos, poller.wanted())) {
-            poller.waitedBesideSender(waitStartNanos);
-        }
-        return !goesOn;
-    }
-
-    private boolean isAnySince(long startNanos, Predicate<Send> filter) {
-        return sends.stream()
+        wait.end(sends.stream()
                 .filter(send -> send.submittedNanos - startNanos > 0)
-                .limit(MAX_FURTHER_SENDS_CHECKED)
-                .anyMatch(filter);
+                .limit(SendWatch.MAX_RECORDED)
+                .toList());
+        return !goesOn;
     }
 
     private boolean goesOn(long startNanos, List<Send> earlier, Predicate<Send> filter, PollLoop loop) {

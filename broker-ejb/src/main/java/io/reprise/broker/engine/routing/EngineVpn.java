@@ -6,6 +6,7 @@ import io.reprise.broker.engine.commit.EncodedMessage;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EngineConnection;
 import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.deliver.Poller;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.feature.VpnEpoch;
@@ -409,9 +410,7 @@ public final class EngineVpn implements VpnSpi {
         if (epoch == null) {
             return true;
         }
-        // A remote client's receives run on a pool of the broker.
-        Object poller = client.name().isEmpty() ? Thread.currentThread() : client.name();
-        if (!epoch.core().sends().awaitTopics(startNanos, topics::matches, loop, poller)) {
+        if (!epoch.core().sends().awaitTopics(startNanos, topics::matches, loop, Poller.live(loop, client.name()))) {
             return false;
         }
         epoch.live().catchUp();

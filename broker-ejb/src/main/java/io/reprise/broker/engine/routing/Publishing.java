@@ -92,7 +92,11 @@ public final class Publishing {
         };
         UnappliedSends.Send send =
                 unit.isAnsweredAtAdmission() && !work.messages().isEmpty()
-                        ? core.sends().add(work.messages().get(0).message(), claim.endpointIds())
+                        ? core.sends()
+                                .add(
+                                        work.messages().get(0).message(),
+                                        claim.endpointIds(),
+                                        work.publisher().name())
                         : null;
         UnitOperation operation = new UnitOperation(work, unit, send, onDecided, acceptor, core.timeoutMillis());
         OptionalLong version = claim.admissibleAtVersion();

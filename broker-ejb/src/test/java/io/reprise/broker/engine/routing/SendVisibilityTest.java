@@ -458,6 +458,49 @@ class SendVisibilityTest {
         onOtherNode(test);
     }
 
+    @Test
+    void aLoopOfBatchesEndsAlthoughEachHasItsOwnThreadAndConsumer() {
+        Consumer<Broker> test = api -> whileSending(
+                api,
+                message(),
+                () -> count(() ->
+                        CompletableFuture.supplyAsync(() -> receiveBatch(api), task -> new Thread(task).start())
+                                                .join()
+                                        > 0
+                                ? "a batch"
+                                : null));
+        onOneServer(test);
+        onOtherNode(test);
+    }
+
+    private static long receiveBatch(Broker api) {
+        try (Flow flow = vpn(api).bind(selecting(""));
+                DeliverySession session = flow.openSession()) {
+            return count(() -> {
+                Delivery next = session.receiveNow();
+                if (next != null) {
+                    vpn(api).submit(WorkUnit.acknowledging(next));
+                }
+                return next;
+            });
+        }
+    }
+
+    /** A worker that checks for messages between its steps. No send overlaps a wait, because the sender waits for each message to be received. */
+    @Test
+    void aConsumerThatKeepsPollingInVainDoesNotWaitForEverySend() {
+        onOneServer(api -> {
+            DeliverySession session = consume(api);
+            int waits = 0;
+            do {
+                assertThat(Stream.generate(session::receiveNow).limit(8)).containsOnlyNulls();
+                CompletableFuture.runAsync(() -> send(api, 1, message())).join();
+            } while (session.receiveNow() != null && ++waits < 200);
+
+            assertThat(waits).isBetween(1, 199);
+        });
+    }
+
     /** No queue gets a second message while its first is on its way to the disk. */
     @Test
     void aLoopOverManyQueuesEndsWithAnEmptyRoundBesideASteadySender() {

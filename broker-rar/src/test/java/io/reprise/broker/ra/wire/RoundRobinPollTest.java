@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -41,13 +42,17 @@ class RoundRobinPollTest {
         "local, 0, guaranteed",
         "local, 1, guaranteed",
         "amqp, 0, guaranteed",
-        "core, 1, guaranteed"
+        "core, 1, guaranteed",
+        "core connections, 0, guaranteed"
     })
     void endsBesideASteadySender(String client, int node, String delivery) {
-        JMSContext context = nodes.closedLater(factory(client, node).createContext(JMSContext.SESSION_TRANSACTED));
+        Supplier<JMSContext> connect =
+                () -> nodes.closedLater(factory(client, node).createContext(JMSContext.SESSION_TRANSACTED));
+        JMSContext shared = connect.get();
         String options = delivery.equals("direct") ? "?topicDelivery=direct" : "";
         List<JMSConsumer> consumers = IntStream.range(0, TOPICS)
-                .mapToObj(topic -> context.createConsumer(context.createTopic("t" + topic + options)))
+                .mapToObj(topic -> (client.endsWith("connections") ? connect.get() : shared)
+                        .createConsumer(shared.createTopic("t" + topic + options)))
                 .toList();
         JMSContext sender = nodes.closedLater(factory("local", node).createContext());
         JMSProducer producer = sender.createProducer().setDeliveryMode(DeliveryMode.NON_PERSISTENT);
@@ -78,7 +83,7 @@ class RoundRobinPollTest {
     private ConnectionFactory factory(String client, int node) {
         return switch (client) {
             case "amqp" -> nodes.amqp(node, "");
-            case "core" -> nodes.core(node, "");
+            case "core", "core connections" -> nodes.core(node, "");
             default ->
                 new RepriseConnectionFactory(
                         nodes.node(node)::broker, "default", ConnectionSettings.DEFAULTS, ForkJoinPool.commonPool());

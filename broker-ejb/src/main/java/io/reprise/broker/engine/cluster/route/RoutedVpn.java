@@ -11,6 +11,7 @@ import io.reprise.broker.engine.cluster.management.RoutedManagement;
 import io.reprise.broker.engine.cluster.send.SendRequest;
 import io.reprise.broker.engine.cluster.send.SlotExchange;
 import io.reprise.broker.engine.cluster.send.Step;
+import io.reprise.broker.engine.deliver.Poller;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -248,7 +249,7 @@ record RoutedVpn(
                         startNanos,
                         topic -> !topic.isQueueTopic() && topics.matches(topic),
                         loop,
-                        clientName == null ? Thread.currentThread() : clientName,
+                        Poller.live(loop, Objects.requireNonNullElse(clientName, "")),
                         this::awaitSignals);
     }
 

@@ -5,8 +5,8 @@ import io.reprise.broker.engine.cluster.LinkHandler;
 import io.reprise.broker.engine.cluster.SendBarrier;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.engine.configuration.EngineSettings;
-import io.reprise.broker.engine.deliver.Pollers;
-import io.reprise.broker.engine.deliver.Pollers.Poller;
+import io.reprise.broker.engine.deliver.PollBudgets;
+import io.reprise.broker.engine.deliver.Poller;
 import io.reprise.broker.engine.deliver.SendWatch;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -36,7 +36,7 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     private @Nullable Long probedSinceNanos;
 
     private final SendWatch<TopicName> watch = new SendWatch<>();
-    private final Pollers<TopicName> pollers = new Pollers<>();
+    private final PollBudgets<TopicName> budgets = new PollBudgets<>();
 
     private @Nullable Long latestAdmittedNanos;
     private long probeStartNanos;
@@ -60,7 +60,7 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
 
     @Override
     public boolean awaitForReceive(
-            long startNanos, Predicate<TopicName> topics, PollLoop loop, Object client, Runnable awaitSignals) {
+            long startNanos, Predicate<TopicName> topics, PollLoop loop, Poller poller, Runnable awaitSignals) {
         Runnable wait = () -> {
             if (awaitForRead(startNanos)) {
                 awaitSignals.run();
@@ -71,12 +71,10 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
             wait.run();
             return true;
         }
-        Poller<TopicName> poller = pollers.polled(client, loop, topics);
-        if (!poller.mayWait()) {
+        PollBudgets<TopicName>.Wait budgeted = budgets.polled(poller, loop, topics, true);
+        if (!budgeted.isAllowed()) {
             return true;
         }
-        long waitStartNanos = System.nanoTime();
-        Predicate<TopicName> wanted = poller.wanted();
         AtomicBoolean goesOn = new AtomicBoolean();
         Runnable lookOrWait = () -> {
             // The latest send may be on another topic, so the oldest stands for all. They are not counted.
@@ -87,9 +85,7 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
                 wait.run();
             }
         };
-        if (watch.seesDuring(lookOrWait, wanted)) {
-            poller.waitedBesideSender(waitStartNanos);
-        }
+        budgeted.end(watch.sentDuring(lookOrWait));
         return !goesOn.get();
     }
 

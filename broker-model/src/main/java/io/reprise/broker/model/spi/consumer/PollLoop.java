@@ -21,6 +21,9 @@ public final class PollLoop {
     private static final int WAITS_FOR_A_LONG_LOOK = 8;
     private static final int LATE_WAITS_TO_SEEM_BUSY = 32;
 
+    /** More than a test makes that checks for an empty queue before and after each of its steps. */
+    private static final int NULLS_IN_VAIN = 8;
+
     /** A longer pause of the consumer begins a new loop, and no look lasts longer. */
     private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -55,6 +58,7 @@ public final class PollLoop {
     private long servedStartNanos;
 
     private long servedInSession;
+    private long nullsInARow;
 
     /** When the consumer last got a message or began to wait for one that was sent. */
     private long activeNanos;
@@ -145,6 +149,7 @@ public final class PollLoop {
             servedInSession += startNanos == servedStartNanos ? 0 : 1;
             servedStartNanos = startNanos;
         } else if (startNanos != servedStartNanos) {
+            nullsInARow++;
             end();
             // To fetch the message that a look has left is not to be behind.
             awaitedSends = startNanos == lookStartNanos ? 1 : 0;
@@ -157,7 +162,13 @@ public final class PollLoop {
         beginUnlessRunning(nanoTime.getAsLong());
     }
 
+    /** Whether the consumer has gone on polling although it gets nothing. */
+    public boolean pollsInVain() {
+        return nullsInARow >= NULLS_IN_VAIN;
+    }
+
     private void countServed(long startNanos) {
+        nullsInARow = 0;
         if (served++ == 0) {
             firstServedNanos = startNanos;
         }

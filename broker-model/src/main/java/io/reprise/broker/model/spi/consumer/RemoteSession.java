@@ -16,9 +16,7 @@ public interface RemoteSession extends ConsumerSession {
     void request(int credit, boolean drain);
 
     /** Like {@link #request}, for a drain whose client has a message already. The owner then waits for no more sends. */
-    default void requestRestOfDrain(int credit) {
-        request(credit, true);
-    }
+    void requestRestOfDrain(int credit);
 
     /** Whether {@link #takeNow} returned null only because the node that owns the VPN has not answered the request yet. */
     boolean isFetching(boolean drain);
