@@ -67,6 +67,10 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     private volatile boolean signalled;
     private volatile boolean closed;
     private volatile boolean takesTurns;
+
+    /** See {@link Poller#spansSessions}. */
+    volatile @Nullable Object spanningNode;
+
     private volatile long progressMillis;
     private volatile @Nullable EngineConnection connection;
 
@@ -74,7 +78,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     private volatile @Nullable PollLoop pollLoop;
 
     // Used only by the receiving thread.
-    private final WaitBudget urgentWaits = new WaitBudget();
+    private final WaitBudget urgentWaits = new WaitBudget(System::nanoTime);
     private boolean hasTaken;
 
     /** Whether its next take prefetches nothing. Guarded by the {@link DispatchMonitor}. */
@@ -265,13 +269,18 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         Object source = flow.scan() == null ? dispatch : pollLoop();
         EngineConnection remote = connection;
         if (remote != null) {
-            return new Poller(source, remote, flow.client().name());
+            return new Poller(
+                    source, remote, Poller.REMOTE_CLIENTS, flow.client().name());
         }
         if (!beanCommit.isLinkedClient() && !flow.request().overHttp()) {
             return Poller.onCallingThread(source);
         }
         String clientSession = flow.request().clientSession();
-        return new Poller(source, clientSession.isEmpty() ? source : clientSession, "");
+        return new Poller(
+                source,
+                clientSession.isEmpty() ? source : clientSession,
+                flow.request().overHttp() ? Poller.REMOTE_CLIENTS : spanningNode,
+                "");
     }
 
     WaitBudget urgentWaits() {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -19,7 +20,7 @@ import java.util.function.Predicate;
  *
  * @param <S> what is known of a send
  */
-public final class PollBudgets<S> {
+final class PollBudgets<S> {
     /** Beyond this, all groups begin anew. */
     private static final int MAX_GROUPS = 10_000;
 
@@ -28,33 +29,36 @@ public final class PollBudgets<S> {
     /** A consumer leaves its groups after this time without a poll. */
     private static final Duration LATELY = Duration.ofSeconds(1);
 
-    private static final Object ALL_REMOTE_CLIENTS = new Object();
-
     private final Map<Object, Group> groups = new ConcurrentHashMap<>();
     private final AtomicBoolean isSweepDue = new AtomicBoolean();
+    private final LongSupplier nanoTime;
+
+    PollBudgets(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+    }
 
     /**
      * Records a poll that has found nothing while sends are on their way to the disk.
      *
      * @param wanted whether the consumer would get a send's message
-     * @param mayBeOwnSend whether the poll would wait for a send of its own connection, of which other connections must not deprive it
+     * @param isOwnSend whether the poll would wait for a send of its own connection, of which other connections must not deprive it
      */
-    public Wait polled(Poller poller, PollLoop consumer, Predicate<S> wanted, boolean mayBeOwnSend) {
+    Wait polled(Poller poller, PollLoop consumer, Predicate<S> wanted, boolean isOwnSend) {
         if (groups.size() >= MAX_GROUPS) {
             groups.clear();
         }
         List<Object> keys = new ArrayList<>(List.of(poller.source(), poller.client()));
-        if (!poller.connectionName().isEmpty() && !mayBeOwnSend) {
-            keys.add(ALL_REMOTE_CLIENTS);
+        if (poller.peers() != null && !isOwnSend) {
+            keys.add(poller.peers());
         }
-        Poll<S> poll = new Poll<>(wanted, System.nanoTime());
+        Poll<S> poll = new Poll<>(wanted, nanoTime.getAsLong());
         List<Group> joined = keys.stream()
                 .distinct()
                 .map(key -> groups.computeIfAbsent(key, first -> new Group()))
                 .toList();
         joined.forEach(group -> group.add(consumer, poll));
         sweepLater();
-        return new Wait(!mayBeOwnSend && consumer.pollsInVain(), joined, poll.nanos);
+        return new Wait(!isOwnSend && consumer.pollsInVain(), joined, poll.nanos);
     }
 
     private void sweepLater() {
@@ -68,7 +72,7 @@ public final class PollBudgets<S> {
     }
 
     /** The wait of one poll. */
-    public final class Wait {
+    final class Wait {
         private final boolean pollsInVain;
 
         /** The source's group comes first. */
@@ -82,7 +86,7 @@ public final class PollBudgets<S> {
             this.startNanos = startNanos;
         }
 
-        public boolean isAllowed() {
+        boolean isAllowed() {
             return joined.stream().allMatch(group -> group.budget.allowsWait());
         }
 
@@ -91,7 +95,7 @@ public final class PollBudgets<S> {
          *
          * @param sentMeanwhile the sends that were made during the wait, or the first of them
          */
-        public void end(List<S> sentMeanwhile) {
+        void end(List<S> sentMeanwhile) {
             for (Group group : joined) {
                 if ((pollsInVain && group.equals(joined.get(0))) || group.wantsAny(sentMeanwhile)) {
                     group.budget.charge(startNanos);
@@ -103,7 +107,7 @@ public final class PollBudgets<S> {
     private record Poll<S>(Predicate<S> wanted, long nanos) {}
 
     private final class Group {
-        private final WaitBudget budget = new WaitBudget();
+        private final WaitBudget budget = new WaitBudget(nanoTime);
 
         /** Each consumer's latest poll, oldest first. Guarded by the monitor. */
         private final Map<PollLoop, Poll<S>> polls = new LinkedHashMap<>();
@@ -126,7 +130,7 @@ public final class PollBudgets<S> {
         }
 
         private synchronized List<Poll<S>> latestPolls() {
-            long nowNanos = System.nanoTime();
+            long nowNanos = nanoTime.getAsLong();
             polls.values().removeIf(poll -> nowNanos - poll.nanos > LATELY.toNanos());
             return List.copyOf(polls.values());
         }

@@ -60,6 +60,7 @@ record TakeAfterSends(EngineSession session, long startNanos, Supplier<@Nullable
     @Nullable
     EngineDelivery afterWaiting(PollLoop loop) {
         return !session.isEnded()
+                        && session.flow().isActive()
                         && session.context().sends().awaitForReceive(startNanos, wantedSends(), loop, session.poller())
                 ? inOrder()
                 : null;

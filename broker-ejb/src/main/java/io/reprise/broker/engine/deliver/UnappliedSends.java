@@ -7,11 +7,8 @@ import io.reprise.broker.model.spi.ReadStart;
 import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.work.Uninterruptibly;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -22,36 +19,28 @@ import java.util.function.Predicate;
  * bounded by the intake and one entry. Thread-safe; the committer must not wait.
  */
 public final class UnappliedSends {
-    private final Queue<Send> sends = new ConcurrentLinkedQueue<>();
+    private final ReturnedSends<Send> sends;
     private final AtomicInteger prioritized = new AtomicInteger();
-    private final SendWatch<Send> watch = new SendWatch<>();
-    private final PollBudgets<Send> budgets = new PollBudgets<>();
-    private final boolean pollsAlwaysWait;
     private final long readWaitNanos;
     private final long statisticsWaitNanos;
     private final LongSupplier stalledNanos;
 
     /** @param stalledNanos how long the current commit has been running; {@link Long#MAX_VALUE} if the database is known to be unavailable */
     public UnappliedSends(EngineSettings settings, LongSupplier stalledNanos) {
-        this.pollsAlwaysWait = settings.pollsAlwaysWait();
+        this.sends = new ReturnedSends<>(settings.pollsAlwaysWait());
         this.readWaitNanos = settings.sendWait().toNanos();
         this.statisticsWaitNanos = settings.statisticsWait().toNanos();
         this.stalledNanos = stalledNanos;
     }
 
     /** One send, from before it is queued until it has been applied or has failed. */
-    public final class Send {
-        private final Message message;
-        private final String clientName;
-        private final long submittedNanos = System.nanoTime();
-        private final long senderThreadId = Thread.currentThread().getId();
+    public final class Send extends ReturnedSend {
         private final CompletableFuture<Boolean> finished = new CompletableFuture<>();
         private volatile long[] endpointIds;
-        private volatile long answeredNanos = submittedNanos;
+        private volatile long answeredNanos = nanos();
 
         private Send(Message message, long[] endpointIds, String clientName) {
-            this.clientName = clientName;
-            this.message = message;
+            super(message, clientName, Thread.currentThread().getId());
             this.endpointIds = endpointIds;
         }
 
@@ -64,22 +53,14 @@ public final class UnappliedSends {
         /** Call it once. */
         public void finish() {
             sends.remove(this);
-            if (message.priority() != Message.DEFAULT_PRIORITY) {
+            if (message().priority() != Message.DEFAULT_PRIORITY) {
                 prioritized.decrementAndGet();
             }
             finished.complete(true);
         }
 
-        Message message() {
-            return message;
-        }
-
-        boolean isOfThread(Poller poller) {
-            return poller.client() instanceof Thread thread && thread.getId() == senderThreadId;
-        }
-
         private boolean isOn(Predicate<TopicName> topics) {
-            return !message.topic().isQueueTopic() && topics.test(message.topic());
+            return !message().topic().isQueueTopic() && topics.test(message().topic());
         }
 
         boolean goesTo(long endpointId) {
@@ -91,8 +72,8 @@ public final class UnappliedSends {
             return false;
         }
 
-        /** Returns whether the send has finished. */
-        boolean await() {
+        @Override
+        public boolean await() {
             return await(readWaitNanos);
         }
 
@@ -113,7 +94,6 @@ public final class UnappliedSends {
             prioritized.incrementAndGet();
         }
         sends.add(send);
-        watch.sent(send);
         return send;
     }
 
@@ -128,13 +108,7 @@ public final class UnappliedSends {
 
     /** Returns the matching sends that began before a moment, oldest first. */
     List<Send> before(long startNanos, Predicate<Send> filter) {
-        List<Send> found = new ArrayList<>(0);
-        for (Send send : sends) {
-            if (send.submittedNanos - startNanos <= 0 && filter.test(send)) {
-                found.add(send);
-            }
-        }
-        return found;
+        return sends.before(startNanos, filter);
     }
 
     /** Waits for the matching sends that began before a moment. */
@@ -152,48 +126,9 @@ public final class UnappliedSends {
         await(startNanos, send -> send.isOn(topics));
     }
 
-    /** Like {@link #awaitForReceive}, for a live subscriber. */
-    public boolean awaitTopics(long startNanos, Predicate<TopicName> topics, PollLoop loop, Poller poller) {
-        return awaitForReceive(startNanos, send -> send.isOn(topics), loop, poller);
-    }
-
-    /**
-     * Waits before a receive looks again. Returns false if the receive must end its loop instead.
-     *
-     * @param filter also runs on senders' threads
-     */
-    boolean awaitForReceive(long startNanos, Predicate<Send> filter, PollLoop loop, Poller poller) {
-        List<Send> earlier = before(startNanos, filter);
-        if (pollsAlwaysWait || sends.isEmpty() || earlier.stream().anyMatch(send -> send.isOfThread(poller))) {
-            earlier.forEach(Send::await);
-            return true;
-        }
-        boolean isOfConnection = !poller.connectionName().isEmpty()
-                && earlier.stream().anyMatch(send -> send.clientName.equals(poller.connectionName()));
-        PollBudgets<Send>.Wait wait = budgets.polled(poller, loop, filter, isOfConnection);
-        if (earlier.isEmpty() || !wait.isAllowed()) {
-            return true;
-        }
-        boolean goesOn = goesOn(startNanos, earlier, filter, loop);
-        if (!goesOn) {
-            earlier.forEach(Send::await);
-        }
-        wait.end(sends.stream()
-                .filter(send -> send.submittedNanos - startNanos > 0)
-                .limit(SendWatch.MAX_RECORDED)
-                .toList());
-        return !goesOn;
-    }
-
-    private boolean goesOn(long startNanos, List<Send> earlier, Predicate<Send> filter, PollLoop loop) {
-        long oldestNanos = earlier.get(0).submittedNanos;
-        if (!loop.looks(startNanos, oldestNanos, earlier.get(earlier.size() - 1).submittedNanos, earlier.size())) {
-            return false;
-        }
-        Predicate<Send> isLater = send -> send.submittedNanos - startNanos > 0 && filter.test(send);
-        return sends.stream().anyMatch(isLater)
-                || watch.goesOn(
-                        loop, oldestNanos, isLater, () -> earlier.stream().allMatch(Send::await));
+    /** See {@link ReturnedSends#awaitForReceive}. */
+    public boolean awaitForReceive(long startNanos, Predicate<Send> wanted, PollLoop loop, Poller poller) {
+        return sends.awaitForReceive(startNanos, wanted, loop, poller);
     }
 
     public void awaitForStatistics() {

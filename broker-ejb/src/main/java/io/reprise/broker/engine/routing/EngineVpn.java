@@ -37,7 +37,6 @@ import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.spi.memory.MessageMemory;
-import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.List;
 import java.util.Objects;
@@ -405,12 +404,15 @@ public final class EngineVpn implements VpnSpi {
     }
 
     @Override
-    public boolean awaitSends(TopicFilter topics, long startNanos, PollLoop loop) {
+    public boolean awaitSends(Predicate<Message> wanted, long startNanos, PollLoop loop) {
         VpnEpoch epoch = scope.vpn().epochOrNull();
         if (epoch == null) {
             return true;
         }
-        if (!epoch.core().sends().awaitTopics(startNanos, topics::matches, loop, Poller.live(loop, client.name()))) {
+        if (!epoch.core()
+                .sends()
+                .awaitForReceive(
+                        startNanos, send -> wanted.test(send.message()), loop, Poller.live(loop, client.name()))) {
             return false;
         }
         epoch.live().catchUp();

@@ -18,7 +18,6 @@ import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.spi.consumer.PollLoop;
-import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
@@ -206,8 +205,8 @@ record ControlledVpn(VpnSpi vpn, CallScope scope, ControlledClock clock, Faults 
     }
 
     @Override
-    public boolean awaitSends(TopicFilter topics, long startNanos, PollLoop loop) {
-        return vpn.awaitSends(topics, startNanos, loop);
+    public boolean awaitSends(Predicate<Message> wanted, long startNanos, PollLoop loop) {
+        return vpn.awaitSends(wanted, startNanos, loop);
     }
 
     @Override

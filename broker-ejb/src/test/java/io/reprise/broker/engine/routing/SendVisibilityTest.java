@@ -1,5 +1,22 @@
 package io.reprise.broker.engine.routing;
 
+import static io.reprise.broker.engine.routing.SlowDisk.NO_LIMIT;
+import static io.reprise.broker.engine.routing.SlowDisk.SENT;
+import static io.reprise.broker.engine.routing.SlowDisk.SLOW_DISK;
+import static io.reprise.broker.engine.routing.SlowDisk.TOPIC;
+import static io.reprise.broker.engine.routing.SlowDisk.administration;
+import static io.reprise.broker.engine.routing.SlowDisk.consume;
+import static io.reprise.broker.engine.routing.SlowDisk.count;
+import static io.reprise.broker.engine.routing.SlowDisk.message;
+import static io.reprise.broker.engine.routing.SlowDisk.onOneServer;
+import static io.reprise.broker.engine.routing.SlowDisk.onOtherNode;
+import static io.reprise.broker.engine.routing.SlowDisk.poll;
+import static io.reprise.broker.engine.routing.SlowDisk.prepare;
+import static io.reprise.broker.engine.routing.SlowDisk.queue;
+import static io.reprise.broker.engine.routing.SlowDisk.selecting;
+import static io.reprise.broker.engine.routing.SlowDisk.send;
+import static io.reprise.broker.engine.routing.SlowDisk.storeBacklog;
+import static io.reprise.broker.engine.routing.SlowDisk.vpn;
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +24,6 @@ import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.Latches;
 import io.reprise.broker.engine.fixture.LogLines;
-import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.TestVpn;
@@ -16,14 +32,11 @@ import io.reprise.broker.model.compat.MessageVpnAdapter;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
-import io.reprise.broker.model.endpoint.Prefetch;
-import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.erasure.ErasureCriteria;
 import io.reprise.broker.model.erasure.Erasures;
 import io.reprise.broker.model.error.ErrorCode;
@@ -34,10 +47,8 @@ import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.LiveTap;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.Statistic;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
-import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -50,13 +61,12 @@ import io.reprise.broker.model.spi.ReadStart;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerHandler;
 import io.reprise.broker.model.spi.consumer.NetworkReceiver;
-import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -70,21 +80,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
-import java.util.function.IntFunction;
-import java.util.function.ObjIntConsumer;
-import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -92,13 +91,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever begins after a non-persistent send has returned sees its message [LOG.md L5]. */
 class SendVisibilityTest {
-    private static final Duration SLOW_DISK = Duration.ofMillis(20);
-    private static final Duration NO_LIMIT = Duration.ofDays(1);
     private static final Caller ADMINISTRATOR = Caller.management(Broker.DEFAULT_VPN);
     private static final ReplayRequest WHOLE_LOG = ReplayRequest.from(new ReplayStart.Beginning());
-    private static final List<TopicFilter> TOPIC = TestVpn.filters("t");
-    private static final int SENT = 3;
-    private static final int STEADY_SENDS = 2_000;
 
     /** Counts the messages that it sees. */
     private record Reader(String name, ToLongFunction<Broker> count) {
@@ -112,6 +106,10 @@ class SendVisibilityTest {
         return Stream.of(
                 new Reader("poll", api -> count(consume(api)::receiveNow)),
                 new Reader("poll with a selector", api -> count(consume(api, "JMSPriority = 4")::receiveNow)),
+                new Reader("take with a limited search", api -> {
+                    DeliverySession session = consume(api);
+                    return count(() -> session.takeNow(() -> false));
+                }),
                 new Reader("short receive", api -> {
                     DeliverySession session = consume(api);
                     return count(() -> session.receive(Duration.ofNanos(1)));
@@ -296,275 +294,14 @@ class SendVisibilityTest {
     }
 
     @Test
-    void aSteadySenderOfUrgentMessagesDoesNotHoldUpTheBacklog() {
-        Consumer<Broker> test = api -> {
-            storeBacklog(api, 50);
+    void aTakeWithALimitedSearchSeesAnotherThreadsSend() {
+        onOtherNode(api -> {
             DeliverySession session = consume(api);
 
-            whileSending(api, message().priority(9).text("urgent"), () -> {
-                assertThat(Stream.generate(() -> TestVpn.text(TestVpn.next(session)))
-                                .limit(STEADY_SENDS)
-                                .filter("stored"::equals)
-                                .limit(50))
-                        .hasSize(50);
-            });
-        };
-        onOneServer(test);
-        onOtherNode(test);
-    }
+            CompletableFuture.runAsync(() -> send(api, 1, message())).join();
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aLoopOfPollsSeesWhatPrecedesItAndEndsBesideASteadySender(boolean timed) {
-        ObjIntConsumer<Broker> test = (api, loops) -> {
-            DeliverySession session = consume(api);
-
-            whileSending(api, message(), () -> {
-                for (int loop = 0; loop < loops; loop++) {
-                    send(api, SENT, message().text("own"));
-                    List<String> received = Stream.generate(() -> poll(session, timed))
-                            .takeWhile(Objects::nonNull)
-                            .map(TestVpn::text)
-                            .toList();
-                    assertThat(received).filteredOn("own"::equals).hasSize(SENT);
-                }
-            });
-        };
-        onOneServer(api -> test.accept(api, 3));
-        // The owner cannot tell this thread's sends from others, so further loops could use up the budget for waits.
-        onOtherNode(api -> test.accept(api, 1));
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aPollThatAlwaysWaitsGetsTheMessageThatASteadySenderHasAnnounced(boolean timed) {
-        Consumer<Broker> test = api -> {
-            DeliverySession session = consume(api);
-            List<CountDownLatch> returned = Stream.generate(() -> new CountDownLatch(1))
-                    .limit(STEADY_SENDS)
-                    .toList();
-
-            whileSending(api, index -> message(), index -> returned.get(index).countDown(), () -> {
-                for (int i = 0; i < 40; i++) {
-                    Latches.await(returned.get(i));
-                    assertThat(poll(session, timed)).as("poll %d", i).isNotNull();
-                }
-            });
-        };
-        onOneServer(true, (api, store) -> test.accept(api));
-        onOtherNode(true, (api, store) -> test.accept(api));
-    }
-
-    /** Each send begins while the consumer works on the message before, so none begins during a commit. */
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aLoopOfPollsEndsBesideASenderThatIsSlowerThanTheDisk(boolean timed) {
-        Consumer<Broker> test = api -> {
-            DeliverySession session = consume(api);
-            ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-            try {
-                var unused = timer.scheduleAtFixedRate(
-                        () -> send(api, 1, message()), 0, 2 * SLOW_DISK.toNanos(), TimeUnit.NANOSECONDS);
-                TestVpn.next(session);
-                int received = 0;
-                do {
-                    LockSupport.parkNanos(11 * SLOW_DISK.toNanos() / 10);
-                } while (poll(session, timed) != null && ++received < 200);
-
-                assertThat(received).isLessThan(200);
-            } finally {
-                timer.shutdown();
-                InMemoryCluster.soon().until(timer::isTerminated);
-            }
-        };
-        onOneServer(test);
-        onOtherNode(test);
-    }
-
-    /** A look at the end of each loop would leave one more message for the next, which a busy consumer needs long to make up for. */
-    @ParameterizedTest(name = "a new consumer for each loop: {0}")
-    @ValueSource(booleans = {false, true})
-    void aBusyConsumerDoesNotWaitForASlowSendersNextMessageInEveryLoop(boolean reopens) {
-        Consumer<Broker> test = api -> {
-            AtomicInteger sent = new AtomicInteger();
-            ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-            try {
-                var unused = timer.scheduleAtFixedRate(
-                        () -> {
-                            send(api, 1, message());
-                            sent.incrementAndGet();
-                        },
-                        0,
-                        3 * SLOW_DISK.toNanos(),
-                        TimeUnit.NANOSECONDS);
-
-                assertThat(pollsUntilOneLeavesASendWithoutALook(api, sent, reopens))
-                        .isLessThan(200);
-            } finally {
-                timer.shutdown();
-                InMemoryCluster.soon().until(timer::isTerminated);
-            }
-        };
-        onOneServer(test);
-        onOtherNode(test);
-    }
-
-    private static int pollsUntilOneLeavesASendWithoutALook(Broker api, AtomicInteger sent, boolean reopens) {
-        DeliverySession session = consume(api);
-        int received = 0;
-        for (int polls = 0; polls < 200; polls++) {
-            int sentBefore = sent.get();
-            Delivery next = session.receiveNow();
-            if (next != null) {
-                received++;
-                vpn(api).submit(WorkUnit.acknowledging(next));
-            } else if (received < sentBefore && !hasBegunFurtherSend(sent, sentBefore)) {
-                return polls;
-            } else if (reopens) {
-                session.close();
-                session = consume(api);
-            }
-            LockSupport.parkNanos(22 * SLOW_DISK.toNanos() / 10);
-        }
-        return 200;
-    }
-
-    /** A look ends before the send that it has seen returns. */
-    private static boolean hasBegunFurtherSend(AtomicInteger sent, int sentBefore) {
-        LockSupport.parkNanos(SLOW_DISK.toNanos());
-        return sent.get() > sentBefore;
-    }
-
-    @Test
-    void aLoopOfReceivesWithATimeOutOfZeroEndsBesideASteadySender() {
-        Consumer<Broker> test = api -> {
-            DeliverySession session = consume(api);
-
-            whileSending(api, message(), () -> count(() -> session.receive(Duration.ZERO)));
-        };
-        onOneServer(test);
-        onOtherNode(test);
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aLoopOfBatchesEndsWithAnEmptyOneBesideASteadySender(boolean timed) {
-        Consumer<Broker> test = api -> {
-            DeliverySession session = consume(api);
-
-            whileSending(api, message(), () -> count(() -> count(() -> poll(session, timed)) > 0 ? "a batch" : null));
-        };
-        onOneServer(test);
-        onOtherNode(test);
-    }
-
-    @Test
-    void aLoopOfBatchesEndsAlthoughEachHasItsOwnThreadAndConsumer() {
-        Consumer<Broker> test = api -> whileSending(
-                api,
-                message(),
-                () -> count(() ->
-                        CompletableFuture.supplyAsync(() -> receiveBatch(api), task -> new Thread(task).start())
-                                                .join()
-                                        > 0
-                                ? "a batch"
-                                : null));
-        onOneServer(test);
-        onOtherNode(test);
-    }
-
-    private static long receiveBatch(Broker api) {
-        try (Flow flow = vpn(api).bind(selecting(""));
-                DeliverySession session = flow.openSession()) {
-            return count(() -> {
-                Delivery next = session.receiveNow();
-                if (next != null) {
-                    vpn(api).submit(WorkUnit.acknowledging(next));
-                }
-                return next;
-            });
-        }
-    }
-
-    /** A worker that checks for messages between its steps. No send overlaps a wait, because the sender waits for each message to be received. */
-    @Test
-    void aConsumerThatKeepsPollingInVainDoesNotWaitForEverySend() {
-        onOneServer(api -> {
-            DeliverySession session = consume(api);
-            int waits = 0;
-            do {
-                assertThat(Stream.generate(session::receiveNow).limit(8)).containsOnlyNulls();
-                CompletableFuture.runAsync(() -> send(api, 1, message())).join();
-            } while (session.receiveNow() != null && ++waits < 200);
-
-            assertThat(waits).isBetween(1, 199);
+            assertThat(session.takeNow(() -> false)).isNotNull();
         });
-    }
-
-    /** No queue gets a second message while its first is on its way to the disk. */
-    @Test
-    void aLoopOverManyQueuesEndsWithAnEmptyRoundBesideASteadySender() {
-        Consumer<Broker> test = api -> {
-            List<String> names = IntStream.range(0, 16).mapToObj(i -> "q" + i).toList();
-            names.forEach(name -> administration(api).createEndpoint(QUEUE, name, queue(), TestVpn.filters(name)));
-            List<DeliverySession> sessions = names.stream()
-                    .map(name -> new BindRequest(
-                            QUEUE, name, "test", "", Prefetch.INHERIT, RedeliveryOverride.NONE, List.of(), "session"))
-                    .map(request -> vpn(api).bind(request).openSession())
-                    .toList();
-
-            whileSending(
-                    api,
-                    index -> message(names.get(index % names.size())),
-                    index -> {},
-                    () -> count(() -> sessions.stream()
-                            .map(DeliverySession::receiveNow)
-                            .filter(Objects::nonNull)
-                            .reduce((first, second) -> second)
-                            .orElse(null)));
-        };
-        onOneServer(test);
-        onOtherNode(test);
-    }
-
-    /** Their waits overlap each other's sends for longer than a poller's budget. */
-    @Test
-    void pollersOfDifferentQueuesEachSeeTheirOwnSender() {
-        Consumer<Broker> test = api -> Stream.of("a", "b", "c")
-                .map(name -> CompletableFuture.runAsync(() -> sendAndPoll(api, name), task -> new Thread(task).start()))
-                .toList()
-                .forEach(CompletableFuture::join);
-        onOneServer(test);
-        onOtherNode(test);
-    }
-
-    private static void sendAndPoll(Broker api, String name) {
-        administration(api).createEndpoint(QUEUE, name, queue(), TestVpn.filters(name));
-        DeliverySession session =
-                vpn(api).bind(new BindRequest(QUEUE, name, "test")).openSession();
-        for (int i = 0; i < 30; i++) {
-            CompletableFuture.runAsync(() -> send(api, 1, message(name))).join();
-            assertThat(session.receiveNow()).as("poll %d of %s", i, name).isNotNull();
-        }
-    }
-
-    /** Spring's {@code JmsTemplate} receives in this way. */
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aLoopThatOpensAConsumerForEachPollEndsBesideASteadySender(boolean timed) {
-        onOneServer(api -> whileSending(
-                api,
-                message(),
-                () -> count(() -> {
-                    try (Flow flow = vpn(api).bind(selecting(""));
-                            DeliverySession session = flow.openSession()) {
-                        Delivery next = poll(session, timed);
-                        if (next != null) {
-                            vpn(api).submit(WorkUnit.acknowledging(next));
-                        }
-                        return next;
-                    }
-                })));
     }
 
     @ParameterizedTest
@@ -583,26 +320,6 @@ class SendVisibilityTest {
                 assertThat(answer).as("send %d", i).isCompleted();
                 assertThat(poll(session, timed)).isNotNull();
             }
-        });
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void eachPollSeesItsOwnThreadsSendBesideASteadySender(boolean timed) {
-        onOneServer(api -> {
-            DeliverySession session = consume(api);
-
-            whileSending(api, message(), () -> {
-                for (int i = 0; i < 6; i++) {
-                    send(api, 1, message().text("own"));
-                    assertThat(Stream.generate(() -> poll(session, timed))
-                                    .takeWhile(Objects::nonNull)
-                                    .map(TestVpn::text)
-                                    .anyMatch("own"::equals))
-                            .as("round %d", i)
-                            .isTrue();
-                }
-            });
         });
     }
 
@@ -667,62 +384,74 @@ class SendVisibilityTest {
         });
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void eachPollSeesASenderThatHasStoppedWhileOthersSendElsewhere(boolean timed) {
-        Consumer<Broker> test = api -> {
-            administration(api).createEndpoint(QUEUE, "other", queue(), TestVpn.filters("other"));
+    @Test
+    void aPollDoesNotWaitForItsOwnDelayedMessage() {
+        BiConsumer<Broker, InMemoryVpnStore> test = (api, store) -> {
             DeliverySession session = consume(api);
-
-            whileSending(api, message("other"), () -> {
-                for (int i = 0; i < 6; i++) {
-                    CompletableFuture.runAsync(() -> send(api, 1, message())).join();
-                    LockSupport.parkNanos(SLOW_DISK.toNanos() / 10);
-
-                    assertThat(poll(session, timed)).as("poll %d", i).isNotNull();
-                }
-            });
+            CountDownLatch written = new CountDownLatch(1);
+            store.onAppend(entry -> Latches.await(written));
+            try {
+                assertThat(CompletableFuture.supplyAsync(() -> {
+                            send(
+                                    api,
+                                    1,
+                                    message()
+                                            .deliveryTimeMillis(
+                                                    Instant.now().plus(NO_LIMIT).toEpochMilli()));
+                            return session.receiveNow() == null;
+                        }))
+                        .succeedsWithin(TestVpn.SOON.dividedBy(2))
+                        .isEqualTo(true);
+            } finally {
+                written.countDown();
+            }
         };
         onOneServer(test);
-        onOtherNode(test);
+        onOtherNode(false, test);
     }
 
-    private static @Nullable Delivery poll(DeliverySession session, boolean timed) {
-        return timed ? session.receive(Duration.ofNanos(1)) : session.receiveNow();
-    }
-
-    private static void whileSending(Broker api, MessageBuilder message, Runnable reader) {
-        whileSending(api, index -> message, index -> {}, reader);
-    }
-
-    /** Another thread sends about four messages during each commit. The reader must finish before that thread has. */
-    private static void whileSending(
-            Broker api, IntFunction<MessageBuilder> message, IntConsumer afterEach, Runnable reader) {
-        AtomicBoolean done = new AtomicBoolean();
-        CountDownLatch begun = new CountDownLatch(1);
-        CompletableFuture<Integer> sent = CompletableFuture.supplyAsync(() -> {
-            int count = 0;
-            for (; count < STEADY_SENDS && !done.get(); count++) {
-                send(api, 1, message.apply(count));
-                afterEach.accept(count);
-                begun.countDown();
-                LockSupport.parkNanos(SLOW_DISK.toNanos() / 4);
+    @Test
+    void aConsumerThatStandsByDoesNotWait() {
+        BiConsumer<Broker, InMemoryVpnStore> test = (api, store) -> {
+            administration(api).createEndpoint(QUEUE, "exclusive", TestVpn.queue(), TestVpn.filters("other"));
+            BindRequest request = new BindRequest(QUEUE, "exclusive", "test");
+            assertThat(vpn(api).bind(request).isActive()).isTrue();
+            DeliverySession standby = vpn(api).bind(request).openSession();
+            CountDownLatch written = new CountDownLatch(1);
+            store.onAppend(entry -> Latches.await(written));
+            try {
+                assertThat(CompletableFuture.supplyAsync(() -> {
+                            send(api, 1, message("other"));
+                            return standby.receiveNow() == null;
+                        }))
+                        .succeedsWithin(TestVpn.SOON.dividedBy(2))
+                        .isEqualTo(true);
+            } finally {
+                written.countDown();
             }
-            return count;
-        });
-        Latches.await(begun);
-        try {
-            reader.run();
-        } finally {
-            done.set(true);
-        }
-        assertThat(sent.join()).isLessThan(STEADY_SENDS);
+        };
+        onOneServer(test);
+        onOtherNode(false, test);
     }
 
-    private static void storeBacklog(Broker api, int messages) {
-        WorkUnit unit = new WorkUnit();
-        IntStream.range(0, messages).forEach(i -> unit.publish(TestVpn.message("t", "stored")));
-        vpn(api).commit(unit).orThrow();
+    /** A node that does not own the VPN must not keep the headers of all its sends until somebody reads. */
+    @Test
+    void anotherNodeForgetsItsSendsWithoutAReader() {
+        onOtherNode(api -> {
+            WeakReference<TopicName> first = sendToNewTopic(api);
+
+            InMemoryCluster.soon().until(() -> {
+                send(api, 300, message("elsewhere"));
+                System.gc();
+                return first.get() == null;
+            });
+        });
+    }
+
+    private static WeakReference<TopicName> sendToNewTopic(Broker api) {
+        TopicName topic = TopicName.of("first");
+        send(api, 1, Message.to(topic).deliveryMode(DeliveryMode.NON_PERSISTENT).text("m"));
+        return new WeakReference<>(topic);
     }
 
     static Stream<EndpointSettings> lastValueQueues() {
@@ -864,74 +593,6 @@ class SendVisibilityTest {
         }
     }
 
-    private static void onOneServer(Consumer<Broker> test) {
-        onOneServer((api, store) -> test.accept(api));
-    }
-
-    private static void onOneServer(BiConsumer<Broker, InMemoryVpnStore> test) {
-        onOneServer(false, test);
-    }
-
-    private static void onOneServer(boolean pollsAlwaysWait, BiConsumer<Broker, InMemoryVpnStore> test) {
-        try (InMemoryBroker broker = InMemoryBroker.start(
-                InstantSource.system(),
-                settings -> settings.withSendWait(NO_LIMIT).withPollsAlwaysWait(pollsAlwaysWait))) {
-            run(test, broker.api(), broker.store(Broker.DEFAULT_VPN));
-        }
-    }
-
-    private static void onOtherNode(Consumer<Broker> test) {
-        onOtherNode(false, (api, store) -> test.accept(api));
-    }
-
-    private static void onOtherNode(boolean pollsAlwaysWait, BiConsumer<Broker, InMemoryVpnStore> test) {
-        try (InMemoryCluster cluster = InMemoryCluster.start(
-                2, settings -> settings.withSendWait(NO_LIMIT).withPollsAlwaysWait(pollsAlwaysWait))) {
-            InMemoryCluster.Node other = cluster.node(cluster.node(0).owns(Broker.DEFAULT_VPN) ? 1 : 0);
-            run(test, other.api(), cluster.catalog().store(Broker.DEFAULT_VPN));
-        }
-    }
-
-    private static void run(BiConsumer<Broker, InMemoryVpnStore> test, Broker api, InMemoryVpnStore store) {
-        prepare(api);
-        store.slowAppends(SLOW_DISK);
-        test.accept(api, store);
-        store.slowAppends(Duration.ZERO);
-    }
-
-    private static void prepare(Broker api) {
-        ReplayLogs.enable(administration(api));
-        administration(api).createEndpoint(QUEUE, "q", queue(), TOPIC);
-    }
-
-    private static EndpointSettings queue() {
-        return TestVpn.queue().shared().with(EndpointAttributes.RESPECT_MSG_PRIORITY_ENABLED, true);
-    }
-
-    private static MessageBuilder message() {
-        return message("t");
-    }
-
-    private static MessageBuilder message(String topic) {
-        return Message.to(TopicName.of(topic))
-                .deliveryMode(DeliveryMode.NON_PERSISTENT)
-                .text("m");
-    }
-
-    private static void send(Broker api, int times, MessageBuilder message) {
-        for (int i = 0; i < times; i++) {
-            assertThat(vpn(api).commit(WorkUnit.sending(message.build()))).isInstanceOf(CommitOutcome.Admitted.class);
-        }
-    }
-
-    private static MessageVpn vpn(Broker api) {
-        return api.vpn(Broker.DEFAULT_VPN);
-    }
-
-    private static VpnAdministration administration(Broker api) {
-        return api.administration(Broker.DEFAULT_VPN);
-    }
-
     private static EndpointMessages messages(Broker api) {
         return administration(api).messages(QUEUE, "q");
     }
@@ -942,22 +603,6 @@ class SendVisibilityTest {
 
     private static MessageSearch search() {
         return new MessageSearch("JMSPriority = 4", 0, 10, NO_LIMIT);
-    }
-
-    private static BindRequest selecting(String selector) {
-        return new BindRequest(QUEUE, "q", "test", selector, Prefetch.INHERIT, RedeliveryOverride.NONE);
-    }
-
-    private static DeliverySession consume(Broker api) {
-        return consume(api, "");
-    }
-
-    private static DeliverySession consume(Broker api, String selector) {
-        return vpn(api).bind(selecting(selector)).openSession();
-    }
-
-    private static long count(Supplier<?> next) {
-        return Stream.generate(next).takeWhile(Objects::nonNull).count();
     }
 
     private static long countHistory(Broker api) {

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.simulation;
 
+import io.reprise.broker.engine.fixture.SteadySender;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
@@ -14,10 +15,8 @@ import io.reprise.broker.model.vpn.MessageVpn;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -33,11 +32,14 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
 
     private static final int STEADY_SENDS = 2_000;
 
+    private static final int QUEUES_IN_A_ROUND = 12;
+
     enum Reader {
         POLL,
         SHORT_RECEIVE,
         POLL_BESIDE_SENDER,
         BATCHES_BESIDE_SENDER,
+        ROUNDS_BESIDE_SENDER,
         BROWSER,
         STATISTICS,
         PURGE
@@ -56,11 +58,8 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
     public void apply(World world) {
         MessageVpn vpn = world.connect(node, false);
         try (TemporaryEndpoint queue = vpn.createTemporary(new TemporaryRequest.Queue())) {
-            Message message = Message.to(TopicName.queueTopic(queue.name()))
-                    .deliveryMode(DeliveryMode.NON_PERSISTENT)
-                    .text("")
-                    .build();
-            boolean isBesideSender = reader == Reader.POLL_BESIDE_SENDER || reader == Reader.BATCHES_BESIDE_SENDER;
+            Message message = messageTo(queue.name());
+            boolean isBesideSender = reader.name().endsWith("BESIDE_SENDER");
             world.deployment.store().slowAppends(isBesideSender ? SLOWER_DISK : SLOW_DISK);
             for (int i = 0; i < messages; i++) {
                 vpn.commit(WorkUnit.sending(message)).orThrow();
@@ -78,6 +77,7 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
             case SHORT_RECEIVE -> receive(vpn, queue, Duration.ofNanos(1));
             case POLL_BESIDE_SENDER -> pollBesideSender(vpn, queue, message, false);
             case BATCHES_BESIDE_SENDER -> pollBesideSender(vpn, queue, message, true);
+            case ROUNDS_BESIDE_SENDER -> pollInRounds(vpn, queue);
             case BROWSER -> count(vpn.browse(EndpointKind.QUEUE, queue, "")::next);
             case STATISTICS ->
                 vpn.endpoints().endpointStatistics(EndpointKind.QUEUE, queue).totalMsgCount();
@@ -99,30 +99,68 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
      */
     private long pollBesideSender(MessageVpn vpn, String queue, Message message, boolean inBatches) {
         AtomicInteger returned = new AtomicInteger(messages);
-        AtomicBoolean done = new AtomicBoolean();
-        CompletableFuture<Boolean> wasStopped = CompletableFuture.supplyAsync(() -> {
-            while (!done.get() && returned.get() < STEADY_SENDS) {
-                vpn.commit(WorkUnit.sending(message)).orThrow();
-                returned.incrementAndGet();
-                LockSupport.parkNanos(SLOW_DISK.toNanos());
-            }
-            return done.get();
+        SteadySender sender = new SteadySender(SLOW_DISK, STEADY_SENDS, index -> {
+            vpn.commit(WorkUnit.sending(message)).orThrow();
+            returned.incrementAndGet();
         });
-        long received = 0;
-        int beforeLoop;
-        try (Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, queue, "reader"));
-                DeliverySession session = flow.openSession()) {
-            beforeLoop = returned.get();
-            long batch;
+        AtomicLong missing = new AtomicLong();
+        boolean hasEnded = sender.outlasts(() -> {
+            try (Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, queue, "reader"));
+                    DeliverySession session = flow.openSession()) {
+                missing.set(returned.get());
+                long batch;
+                do {
+                    batch = count(() -> session.take(Duration.ZERO));
+                    missing.addAndGet(-batch);
+                } while (inBatches && batch > 0);
+            }
+        });
+        Violation.check(hasEnded, "end of a loop of polls", "it went on for %d sends", STEADY_SENDS);
+        return messages - Math.max(0, missing.get());
+    }
+
+    /**
+     * Another thread sends to further queues in turn, too slowly for any one of them to keep a loop going. The rounds of polls must end, and this thread
+     * must then still see its own sends.
+     */
+    private long pollInRounds(MessageVpn vpn, String queue) {
+        List<TemporaryEndpoint> others = Stream.generate(() -> vpn.createTemporary(new TemporaryRequest.Queue()))
+                .limit(QUEUES_IN_A_ROUND)
+                .toList();
+        List<Flow> flows = Stream.concat(Stream.of(queue), others.stream().map(TemporaryEndpoint::name))
+                .map(name -> vpn.bind(new BindRequest(EndpointKind.QUEUE, name, "reader")))
+                .toList();
+        List<DeliverySession> sessions = flows.stream().map(Flow::openSession).toList();
+        SteadySender sender = new SteadySender(
+                SLOWER_DISK.dividedBy(4),
+                STEADY_SENDS,
+                index -> vpn.commit(WorkUnit.sending(
+                                messageTo(others.get(index % others.size()).name())))
+                        .orThrow());
+        AtomicLong seen = new AtomicLong();
+        boolean hasEnded = sender.outlasts(() -> {
+            long round;
             do {
-                batch = count(() -> session.take(Duration.ZERO));
-                received += batch;
-            } while (inBatches && batch > 0);
-        } finally {
-            done.set(true);
-        }
-        Violation.check(wasStopped.join(), "end of a loop of polls", "it went on for %d messages", received);
-        return messages - Math.max(0, beforeLoop - received);
+                round = sessions.stream()
+                        .skip(1)
+                        .map(DeliverySession::takeNow)
+                        .filter(Objects::nonNull)
+                        .count();
+            } while (round > 0);
+            vpn.commit(WorkUnit.sending(messageTo(queue))).orThrow();
+            seen.set(count(sessions.get(0)::takeNow) - 1);
+        });
+        flows.forEach(Flow::close);
+        others.forEach(TemporaryEndpoint::close);
+        Violation.check(hasEnded, "end of a loop of polls", "it went on for %d sends", STEADY_SENDS);
+        return seen.get();
+    }
+
+    private static Message messageTo(String queue) {
+        return Message.to(TopicName.queueTopic(queue))
+                .deliveryMode(DeliveryMode.NON_PERSISTENT)
+                .text("")
+                .build();
     }
 
     private static long count(Supplier<?> next) {

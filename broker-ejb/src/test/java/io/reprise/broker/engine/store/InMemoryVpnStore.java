@@ -53,7 +53,7 @@ public final class InMemoryVpnStore implements VpnStore {
 
     private final String vpn;
     private final InstantSource clock;
-    private volatile Duration appendLatency = Duration.ZERO;
+    private volatile Runnable appendDelay = () -> {};
     private final StoreRows rows;
     private final long epoch;
     private final long openingCommitNo;
@@ -165,7 +165,17 @@ public final class InMemoryVpnStore implements VpnStore {
 
     /** Makes each append take this much longer, as on a slow disk. */
     public void slowAppends(Duration latency) {
-        appendLatency = latency;
+        slowAppends(() -> {
+            long endNanos = System.nanoTime() + latency.toNanos();
+            while (endNanos - System.nanoTime() > 0) {
+                LockSupport.parkNanos(endNanos - System.nanoTime());
+            }
+        });
+    }
+
+    /** Makes each append run this first. */
+    public void slowAppends(Runnable delay) {
+        appendDelay = delay;
     }
 
     /** Makes the next append return {@code REFUSED}. */
@@ -304,10 +314,7 @@ public final class InMemoryVpnStore implements VpnStore {
         if (rowBytes > MAX_ROW_BYTES) {
             throw new AssertionError("row of " + rowBytes + " bytes: to be refused at the intake [LOG.md L3]");
         }
-        long endNanos = System.nanoTime() + appendLatency.toNanos();
-        while (endNanos - System.nanoTime() > 0) {
-            LockSupport.parkNanos(endNanos - System.nanoTime());
-        }
+        appendDelay.run();
         synchronized (rows) {
             if (!awaitDatabase()) {
                 return AppendResult.of(AppendResult.Kind.ABANDONED, "interrupted while the database was away");

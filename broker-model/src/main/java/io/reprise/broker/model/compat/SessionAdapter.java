@@ -42,7 +42,9 @@ record SessionAdapter(ConsumerSession session) implements DeliverySession {
     @Override
     public @Nullable Delivery takeNow(BooleanSupplier timedOut) {
         return session.takeNow(
-                Receive.startOf(timedOut).isPresent() ? timedOut : new Receive(System.nanoTime(), timedOut));
+                Receive.startOf(timedOut).isPresent()
+                        ? timedOut
+                        : new Receive(System.nanoTime(), (ConsumerSession.LastTake) timedOut::getAsBoolean));
     }
 
     @Override

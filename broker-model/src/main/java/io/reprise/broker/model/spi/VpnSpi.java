@@ -10,7 +10,6 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.consumer.DeliverySettler;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.spi.consumer.PollLoop;
-import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -85,13 +84,14 @@ public interface VpnSpi extends DeliverySettler {
     LiveSubjects live();
 
     /**
-     * Waits briefly until live subscribers can poll the non-persistent messages that were sent to some topics before a receive began.
+     * Waits briefly until a live subscriber can poll the non-persistent messages that were sent before a receive began.
      * Does nothing while the VPN is unavailable.
      *
+     * @param wanted whether the subscriber would get a message, which may lack its body. It runs on any thread
      * @param startNanos see {@link io.reprise.broker.model.spi.consumer.Receive}
      * @return false if the receive must return null, to end its loop
      */
-    boolean awaitSends(TopicFilter topics, long startNanos, PollLoop loop);
+    boolean awaitSends(Predicate<Message> wanted, long startNanos, PollLoop loop);
 
     /** Returns the store of large bodies, for a {@link BodyUpload}. May wait for the VPN to have an owner. */
     BodyStoreSpi bodies();

@@ -42,10 +42,14 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
     private boolean ignoresCredits;
     private boolean draining;
     private boolean hasAcknowledgedSinceDrain;
+
+    /** The size of the smallest message that the client has acknowledged alone. */
+    private long acknowledgedAloneBytes = Long.MAX_VALUE;
+
     private boolean ended;
     private boolean lastFailureUncounted;
 
-    private record Sent(long token, int priority) {}
+    private record Sent(long token, int priority, long sizeBytes) {}
 
     QueueConsumer(CoreSession session, long id, SessionQueues.Bound<ConsumerFlow> bound) {
         super(session, id, bound.encoder());
@@ -87,11 +91,17 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
             drained();
         } else if (!draining) {
             draining = true;
-            // A client that acknowledges as it goes did not have the open deliveries yet when it asked.
-            boolean isAnswered = hasQueuedMessages() || (hasAcknowledgedSinceDrain && !delivering.isEmpty());
+            boolean isAnswered = hasQueuedMessages() || hasCrossedADelivery();
             hasAcknowledgedSinceDrain = false;
             receiver().drainForOne(isAnswered, unused -> wire.execute(this::drained));
         }
+    }
+
+    /** A client acknowledges once it has received a certain number of bytes. An open delivery of that size had not reached it when it asked. */
+    private boolean hasCrossedADelivery() {
+        return hasAcknowledgedSinceDrain
+                && !delivering.isEmpty()
+                && delivering.values().iterator().next().sizeBytes() >= acknowledgedAloneBytes;
     }
 
     private void drained() {
@@ -159,7 +169,7 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
     void sending(long deliveryId, OutgoingMessage outgoing) {
         streamedId = outgoing.isStreamed() ? deliveryId : NONE;
         if (!session.options.isPreAcknowledge()) {
-            delivering.put(deliveryId, new Sent(outgoing.token, outgoing.priority()));
+            delivering.put(deliveryId, new Sent(outgoing.token, outgoing.priority(), outgoing.sizeBytes()));
         }
         if (receiver().isLive() && delivering.size() > MAX_OPEN_LIVE) {
             delivering.remove(oldestDelivering());
@@ -226,7 +236,11 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
                 ? List.of(deliveryId)
                 : delivering.keySet().stream().takeWhile(id -> id <= deliveryId).toList();
         for (long acknowledged : ids) {
-            long token = Objects.requireNonNull(delivering.remove(acknowledged)).token();
+            Sent sent = Objects.requireNonNull(delivering.remove(acknowledged));
+            long token = sent.token();
+            if (ids.size() == 1) {
+                acknowledgedAloneBytes = Math.min(acknowledgedAloneBytes, sent.sizeBytes());
+            }
             if (transaction == null && acknowledged == streamedId) {
                 afterStream.add(() -> acceptNow(token));
             } else if (transaction == null && awaited != null) {

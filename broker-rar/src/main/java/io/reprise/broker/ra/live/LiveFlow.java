@@ -4,6 +4,7 @@ import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.Expiry;
+import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.spi.VpnSpi;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,6 +79,9 @@ public final class LiveFlow implements ConsumerFlow {
                     "'" + selector + "'",
                     "none, because " + LiveSubscriptionSpec.NO_SELECTOR);
         }
+        Predicate<Message> selects = vpn.selector(selector);
+        Predicate<Message> wanted =
+                sent -> !sent.topic().isQueueTopic() && topic.matches(sent.topic()) && selects.test(sent);
         return new LiveFlow(
                 ready -> {
                     LiveSubscriber subscriber = new LiveSubscriber(vpn, topic, clientName, resumePosition, ready);
@@ -84,7 +89,7 @@ public final class LiveFlow implements ConsumerFlow {
                             ? new MirrorSource(subscriber, spec, clock)
                             : new MessageSource(subscriber, spec, selector);
                 },
-                (loop, startNanos) -> vpn.awaitSends(topic, startNanos, loop),
+                (loop, startNanos) -> vpn.awaitSends(wanted, startNanos, loop),
                 resumePosition.failedChanges,
                 clock);
     }

@@ -47,6 +47,7 @@ final class LiveSession implements ConsumerSession {
         Delivery taken = flow.take();
         if (taken != null) {
             latest = taken;
+            pollLoop.received(taken);
         }
         return taken;
     }

@@ -2,6 +2,7 @@ package io.reprise.broker.ra.amqp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.SteadySender;
 import io.reprise.broker.model.vpn.Broker;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.Destination;
@@ -10,9 +11,6 @@ import jakarta.jms.JMSContext;
 import jakarta.jms.JMSProducer;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -79,23 +77,19 @@ class PollAfterSendTest extends AmqpFixture {
         JMSContext sender = remote ? context() : local();
         JMSContext context = sender.createContext(JMSContext.SESSION_TRANSACTED);
         JMSConsumer consumer = context.createConsumer(context.createTopic(address));
-        AtomicBoolean done = new AtomicBoolean();
-        CompletableFuture<Boolean> wasStopped = CompletableFuture.supplyAsync(() -> {
-            for (int i = 0; i < 2_000 && !done.get(); i++) {
-                sender.createProducer()
+        SteadySender steady = new SteadySender(
+                Duration.ofMillis(5),
+                2_000,
+                index -> sender.createProducer()
                         .setDeliveryMode(DeliveryMode.NON_PERSISTENT)
-                        .send(sender.createTopic("news"), "m");
-                LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
-            }
-            return done.get();
+                        .send(sender.createTopic("news"), "m"));
+
+        steady.outlast(() -> {
+            assertThat(consumer.receive()).isNotNull();
+            poll(consumer::receiveNoWait);
         });
-        assertThat(consumer.receive()).isNotNull();
 
-        poll(consumer::receiveNoWait);
-
-        done.set(true);
         context.close();
-        assertThat(wasStopped.join()).isTrue();
     }
 
     private static void sendThree(JMSContext context, Destination destination) {

@@ -1,6 +1,8 @@
 package io.reprise.broker.ra.fake;
 
 import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.fixture.TestSettings;
+import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
@@ -22,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.apache.qpid.jms.JmsConnectionFactory;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -29,11 +32,16 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** A cluster with the non-exclusive queue {@code orders}, owned by node 0. Any password is valid. Declare it with {@code @RegisterExtension}. */
 public final class TwoNodes implements AfterEachCallback {
-    private final InMemoryCluster cluster = InMemoryCluster.start(2);
+    private final InMemoryCluster cluster;
     private final Map<Integer, WireServer> servers = new HashMap<>();
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
 
     public TwoNodes() {
+        this(UnaryOperator.identity());
+    }
+
+    public TwoNodes(UnaryOperator<TestSettings> settings) {
+        cluster = InMemoryCluster.start(2, settings);
         node(0).administration()
                 .createEndpoint(
                         EndpointKind.QUEUE,
@@ -49,7 +57,11 @@ public final class TwoNodes implements AfterEachCallback {
     }
 
     public void slowDownTheDisk(Duration commit) {
-        cluster.catalog().store("default").slowAppends(commit);
+        store().slowAppends(commit);
+    }
+
+    public InMemoryVpnStore store() {
+        return cluster.catalog().store("default");
     }
 
     public void heal(int node) {

@@ -3,6 +3,7 @@ package io.reprise.broker.ra.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.fixture.SteadySender;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -14,12 +15,10 @@ import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -29,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("no-linked-rerun")
 class RemotePollLoopTest {
     private static final Duration SLOW_DISK = Duration.ofMillis(20);
-    private static final int STEADY_SENDS = 1_000;
+    private static final int STEADY_SENDS = 300;
 
     @RegisterExtension
     final TwoNodes nodes = new TwoNodes();
@@ -56,18 +55,16 @@ class RemotePollLoopTest {
     @MethodSource("clients")
     void aLoopSeesWhatPrecedesItAndEndsBesideASteadySender(Protocol protocol, int node, boolean buffers) {
         JMSConsumer consumer = consume(protocol, node, buffers);
+        // The client keeps up with this sender also on a busy machine.
+        Duration commit = SLOW_DISK.multipliedBy(8);
+        nodes.slowDownTheDisk(commit);
         AtomicInteger sent = new AtomicInteger();
-        AtomicBoolean done = new AtomicBoolean();
-        CompletableFuture<Boolean> wasStopped = CompletableFuture.supplyAsync(() -> {
-            while (sent.get() < STEADY_SENDS && !done.get()) {
-                send(node);
-                sent.incrementAndGet();
-                LockSupport.parkNanos(SLOW_DISK.toNanos() / 2);
-            }
-            return done.get();
+        SteadySender sender = new SteadySender(commit.dividedBy(2), STEADY_SENDS, index -> {
+            send(node);
+            sent.incrementAndGet();
         });
 
-        try {
+        sender.outlast(() -> {
             InMemoryCluster.soon().until(() -> sent.get() >= 3);
             int sentBefore = sent.get();
 
@@ -75,11 +72,23 @@ class RemotePollLoopTest {
                             .takeWhile(Objects::nonNull)
                             .count())
                     .isGreaterThanOrEqualTo(sentBefore);
-        } finally {
-            done.set(true);
-        }
+        });
+    }
 
-        assertThat(wasStopped.join()).isTrue();
+    @Test
+    void aCoreClientThatHasAcknowledgedOnlySomeMessagesSeesTheNext() {
+        JMSContext context =
+                nodes.closedLater(nodes.core(0, "&dupsOKBatchSize=5000").createContext(JMSContext.DUPS_OK_ACKNOWLEDGE));
+        JMSConsumer consumer = context.createConsumer(context.createQueue("orders"));
+        nodes.put(0, "fills a batch of acknowledgements".repeat(200));
+        consumer.receive();
+        nodes.put(0, "open");
+        consumer.receive();
+        nodes.slowDownTheDisk(SLOW_DISK.multipliedBy(10));
+
+        send(0);
+
+        assertThat(consumer.receiveNoWait()).isNotNull();
     }
 
     private JMSConsumer consume(Protocol protocol, int node, boolean buffers) {

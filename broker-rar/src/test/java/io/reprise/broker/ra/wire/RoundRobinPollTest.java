@@ -2,6 +2,8 @@ package io.reprise.broker.ra.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.PollClock;
+import io.reprise.broker.engine.fixture.SteadySender;
 import io.reprise.broker.ra.fake.TwoNodes;
 import io.reprise.broker.ra.jms.ConnectionSettings;
 import io.reprise.broker.ra.jms.RepriseConnectionFactory;
@@ -9,22 +11,18 @@ import jakarta.jms.ConnectionFactory;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
-import jakarta.jms.JMSProducer;
+import jakarta.jms.Message;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** One thread polls many subscriptions in turn until a whole round is empty. Node 0 owns the VPN. */
+/** One thread polls topic subscriptions in turn until a whole round is empty. Node 0 owns the VPN. */
 @Tag("no-linked-rerun")
 class RoundRobinPollTest {
     private static final Duration SLOW_DISK = Duration.ofMillis(100);
@@ -34,55 +32,94 @@ class RoundRobinPollTest {
     @RegisterExtension
     final TwoNodes nodes = new TwoNodes();
 
+    private final PollClock clock = new PollClock();
+
     /** Four messages are sent during each commit, each to another topic. */
-    @ParameterizedTest(name = "{0} on node {1}, {2}")
+    @ParameterizedTest(name = "{0} on node {1}, {2}, sender on node {3}")
     @CsvSource({
-        "local, 0, direct",
-        "local, 1, direct",
-        "local, 0, guaranteed",
-        "local, 1, guaranteed",
-        "amqp, 0, guaranteed",
-        "core, 1, guaranteed",
-        "core connections, 0, guaranteed"
+        "local, 0, direct, 0",
+        "local, 1, direct, 1",
+        "local, 0, guaranteed, 0",
+        "local, 1, guaranteed, 1",
+        "local connections, 0, guaranteed, 0",
+        "local connections, 1, guaranteed, 0",
+        "local connections, 1, guaranteed, 1",
+        "amqp, 0, guaranteed, 0",
+        "amqp connections, 1, direct, 1",
+        "core, 1, guaranteed, 1",
+        "core connections, 0, guaranteed, 0",
+        "core connections, 1, guaranteed, 1",
+        "core connections, 1, direct, 1"
     })
-    void endsBesideASteadySender(String client, int node, String delivery) {
-        Supplier<JMSContext> connect =
-                () -> nodes.closedLater(factory(client, node).createContext(JMSContext.SESSION_TRANSACTED));
-        JMSContext shared = connect.get();
-        String options = delivery.equals("direct") ? "?topicDelivery=direct" : "";
+    void endsBesideASteadySender(String client, int node, String delivery, int senderNode) {
+        JMSContext shared = connect(client, node);
         List<JMSConsumer> consumers = IntStream.range(0, TOPICS)
-                .mapToObj(topic -> (client.endsWith("connections") ? connect.get() : shared)
-                        .createConsumer(shared.createTopic("t" + topic + options)))
+                .mapToObj(topic -> (client.endsWith("connections") ? connect(client, node) : shared)
+                        .createConsumer(shared.createTopic(address("t" + topic, delivery))))
                 .toList();
-        JMSContext sender = nodes.closedLater(factory("local", node).createContext());
-        JMSProducer producer = sender.createProducer().setDeliveryMode(DeliveryMode.NON_PERSISTENT);
-        nodes.slowDownTheDisk(SLOW_DISK);
-        AtomicBoolean done = new AtomicBoolean();
-        CompletableFuture<Boolean> wasStopped = CompletableFuture.supplyAsync(() -> {
-            for (int i = 0; i < STEADY_SENDS && !done.get(); i++) {
-                producer.send(sender.createTopic("t" + i % TOPICS), "m");
-                LockSupport.parkNanos(SLOW_DISK.toNanos() / 4);
-            }
-            return done.get();
+
+        besideASender(senderNode, TOPICS, () -> {
+            assertThat(consumers.get(0).receive()).isNotNull();
+            long received;
+            do {
+                received = consumers.stream()
+                        .map(consumer -> clock.poll(consumer::receiveNoWait))
+                        .filter(Objects::nonNull)
+                        .count();
+            } while (received > 0);
         });
-        assertThat(consumers.get(0).receive()).isNotNull();
+    }
 
-        long received;
-        do {
-            received = consumers.stream()
-                    .map(JMSConsumer::receiveNoWait)
-                    .filter(Objects::nonNull)
-                    .count();
-        } while (received > 0);
+    /** The thread's own sends are not for its consumer, which has {@code noLocal}. */
+    @ParameterizedTest(name = "on node {0}, {1}, to {2}")
+    @CsvSource({
+        "0, direct, t0",
+        "0, guaranteed, t0",
+        "1, direct, t0",
+        "1, direct, other",
+        "1, guaranteed, t0",
+        "1, guaranteed, other"
+    })
+    void endsAlthoughItForwardsEachMessage(int node, String delivery, String target) {
+        JMSContext context = nodes.closedLater(factory("local", node).createContext(JMSContext.DUPS_OK_ACKNOWLEDGE));
+        JMSConsumer consumer = context.createConsumer(context.createTopic(address("t0", delivery)), null, true);
 
-        done.set(true);
-        nodes.slowDownTheDisk(Duration.ZERO);
-        assertThat(wasStopped.join()).isTrue();
+        besideASender(0, 1, () -> {
+            for (Message next = consumer.receive(); next != null; next = consumer.receiveNoWait()) {
+                send(context, target);
+            }
+        });
+    }
+
+    private void besideASender(int node, int topics, Runnable reader) {
+        JMSContext sender = nodes.closedLater(factory("local", node).createContext());
+        nodes.store().slowAppends(() -> clock.pass(SLOW_DISK));
+        SteadySender steady = new SteadySender(Duration.ZERO, STEADY_SENDS, index -> {
+            clock.pass(SLOW_DISK.dividedBy(4));
+            send(sender, "t" + index % topics);
+        });
+        try {
+            steady.outlast(reader);
+        } finally {
+            nodes.slowDownTheDisk(Duration.ZERO);
+        }
+    }
+
+    private static void send(JMSContext context, String topic) {
+        context.createProducer().setDeliveryMode(DeliveryMode.NON_PERSISTENT).send(context.createTopic(topic), "m");
+    }
+
+    private static String address(String topic, String delivery) {
+        return delivery.equals("direct") ? topic + "?topicDelivery=direct" : topic;
+    }
+
+    private JMSContext connect(String client, int node) {
+        return nodes.closedLater(factory(client, node).createContext(JMSContext.SESSION_TRANSACTED));
     }
 
     private ConnectionFactory factory(String client, int node) {
         return switch (client) {
-            case "amqp" -> nodes.amqp(node, "");
+            case "amqp", "amqp connections" -> nodes.amqp(node, "");
             case "core", "core connections" -> nodes.core(node, "");
             default ->
                 new RepriseConnectionFactory(

@@ -3,6 +3,7 @@ package io.reprise.broker.web.health;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.ExpectsBackgroundError;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.model.management.VpnSettings;
@@ -43,7 +44,9 @@ class VpnReadinessTest {
         return cluster;
     }
 
+    /** The new owner may still be opening the damaged VPN when the test begins. */
     @Test
+    @ExpectsBackgroundError("checksum does not match")
     void everyNodeIsReadyExceptForTheDamagedVpn() {
         for (HttpServer node : List.of(owner, other)) {
             soon().untilAsserted(() -> assertThat(node.as("monitor")

@@ -3,6 +3,10 @@ package io.reprise.broker.web.receive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.fixture.PollClock;
+import io.reprise.broker.engine.fixture.SteadySender;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -13,9 +17,8 @@ import io.reprise.broker.web.TestEngine;
 import io.reprise.broker.web.TestResponse;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
+import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,7 +45,11 @@ class ReceiveAfterSendTest {
     }
 
     private void send(String text) {
-        Message message = Message.to(TopicName.queueTopic("q"))
+        send("q", text);
+    }
+
+    private void send(String queue, String text) {
+        Message message = Message.to(TopicName.queueTopic(queue))
                 .deliveryMode(DeliveryMode.NON_PERSISTENT)
                 .text(text)
                 .build();
@@ -59,31 +66,58 @@ class ReceiveAfterSendTest {
         assertThat(ReceivingClient.messages(response)).containsExactly("1=a", "2=b", "3=c");
     }
 
-    /** The sender sends about two messages during each commit, and gives up after 900. */
-    @ParameterizedTest(name = "owner {0}")
-    @ValueSource(ints = {0, 1})
-    void aLoopOfReceivesEndsBesideASteadySender(int owner) {
+    /** The sender sends about two messages during each commit, which is slow enough for one request each. */
+    @ParameterizedTest(name = "owner {0}, max {1}")
+    @CsvSource({"0, 1", "0, 100", "1, 1", "1, 100"})
+    void aLoopOfReceivesEndsBesideASteadySender(int owner, int max) {
         slowDownTheDisk(owner);
         ReceivingClient client = ReceivingClient.of(server, "client", "{}");
+        cluster.catalog().store(Broker.DEFAULT_VPN).slowAppends(Duration.ofMillis(300));
         List.of("a", "b", "c").forEach(this::send);
-        AtomicBoolean done = new AtomicBoolean();
-        CompletableFuture<Boolean> wasStopped = CompletableFuture.supplyAsync(() -> {
-            for (int i = 0; i < 900 && !done.get(); i++) {
-                send("m");
-                LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
-            }
-            return done.get();
+
+        new SteadySender(Duration.ofMillis(150), 200, index -> send("m")).outlast(() -> {
+            List<String> received = Stream.generate(() -> poll(client, max))
+                    .takeWhile(batch -> !batch.isEmpty())
+                    .flatMap(List::stream)
+                    .toList();
+
+            assertThat(received).startsWith("1=a", "2=b", "3=c");
+        });
+    }
+
+    /** Four messages are sent during each commit, each to another queue. */
+    @ParameterizedTest(name = "owner {0}")
+    @ValueSource(ints = {0, 1})
+    void aLoopOverManyQueuesEndsWithAnEmptyRoundBesideASteadySender(int owner) {
+        slowDownTheDisk(owner);
+        List<ReceivingClient> clients =
+                IntStream.range(0, 16).mapToObj(i -> consumeNewQueue("q" + i)).toList();
+        PollClock clock = new PollClock();
+        cluster.catalog().store(Broker.DEFAULT_VPN).slowAppends(() -> clock.pass(Duration.ofMillis(200)));
+        SteadySender sender = new SteadySender(Duration.ZERO, 500, index -> {
+            clock.pass(Duration.ofMillis(50));
+            send("q" + index % clients.size(), "m");
         });
 
-        List<String> received = Stream.generate(
-                        () -> ReceivingClient.messages(client.receive("{'max':100,'wait':'PT0S'}")))
-                .takeWhile(batch -> !batch.isEmpty())
-                .flatMap(List::stream)
-                .toList();
+        sender.outlast(() -> {
+            int received;
+            do {
+                received = clients.stream()
+                        .mapToInt(client -> clock.poll(() -> poll(client, 100)).size())
+                        .sum();
+            } while (received > 0);
+        });
+    }
 
-        done.set(true);
-        assertThat(wasStopped.join()).isTrue();
-        assertThat(received).startsWith("1=a", "2=b", "3=c");
+    private ReceivingClient consumeNewQueue(String name) {
+        EndpointSettings settings = EndpointSettings.standard(EndpointKind.QUEUE)
+                .with(Map.of("permission", "consume", "ingressEnabled", true, "egressEnabled", true));
+        cluster.node(0).administration().createEndpoint(EndpointKind.QUEUE, name, settings, List.of());
+        return ReceivingClient.of(server, "client", name, "{}");
+    }
+
+    private static List<String> poll(ReceivingClient client, int max) {
+        return ReceivingClient.messages(client.receive("{'max':" + max + ",'wait':'PT0S'}"));
     }
 
     @ParameterizedTest(name = "owner {0}")

@@ -13,16 +13,21 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** The client side of one user's HTTP consumer on the queue {@code q}. */
+/** The client side of one user's HTTP consumer on a queue, by default {@code q}. */
 record ReceivingClient(HttpServer server, String user, String path) {
     static final String CONSUMERS = "rest/v1/default/QUEUE/q/consumers";
 
     /** Creates a consumer. The options are JSON, written with ' in place of each double quote. */
     static ReceivingClient of(HttpServer server, String user, String options) {
-        TestResponse created = server.as(user).json("POST", CONSUMERS, options);
+        return of(server, user, "q", options);
+    }
+
+    static ReceivingClient of(HttpServer server, String user, String queue, String options) {
+        String consumers = CONSUMERS.replace("/q/", "/" + queue + "/");
+        TestResponse created = server.as(user).json("POST", consumers, options);
         assertThat(created.status()).as(created.text()).isEqualTo(201);
         return new ReceivingClient(
-                server, user, CONSUMERS + "/" + created.json().getString("consumerId"));
+                server, user, consumers + "/" + created.json().getString("consumerId"));
     }
 
     static void put(HttpServer server, String... texts) {

@@ -58,7 +58,7 @@ final class OrderCluster implements AutoCloseable {
         second.client().createQueue(OrderBean.QUEUE, Map.of("accessType", "non-exclusive"));
         second.client().subscribe(OrderBean.QUEUE, OrderBean.TOPIC);
         cluster.deploy(ShrinkWrap.create(WebArchive.class, "orders.war")
-                .addClasses(OrderBean.class, SharedOrderBean.class, OrderServlet.class)
+                .addClasses(OrderBean.class, SharedOrderBean.class, OrderServlet.class, PollServlet.class)
                 .addAsWebInfResource(new StringAsset("""
                 <jboss xmlns="urn:jboss:1.0">
                   <jboss-deployment-dependencies xmlns="urn:jboss:deployment-dependencies:1.0">

@@ -19,6 +19,10 @@ import io.reprise.broker.it.suite.TestSchema;
 import io.reprise.broker.model.documentation.CampaignPage;
 import io.reprise.broker.model.format.FormatLevel;
 import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -128,6 +132,7 @@ class RollingUpgradeIT {
         assertAll(
                 new ProtocolChecks(first, second, SuiteUsers.SUITE)::run,
                 whileOldNodeOwns,
+                this::assertNewNodePollsItsOwnSends,
                 this::assertOldNodeReadsHalfAnEmoji,
                 () -> step("handing over to", second, this::handOverAsOnThePage),
                 new ProtocolChecks(second, first, SuiteUsers.SUITE)::run,
@@ -157,6 +162,20 @@ class RollingUpgradeIT {
         assertThat(cli(first).run(FINALIZE).err()).contains("node 'node1' runs an older release");
         assertThat(cli(second).run("watch prices/* --mirror").err())
                 .contains("mirror needs release 1.4", "node 'node1'");
+    }
+
+    /** The old owner makes no poll wait. It gets a credit of zero, and during the longest run of sends a probe that no reader has asked for. */
+    private void assertNewNodePollsItsOwnSends() throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(
+                        second.server().httpUri().resolve("/orders/poll?count=1&count=10&count=300&count=1"))
+                .timeout(LIMIT)
+                .POST(BodyPublishers.noBody())
+                .build();
+        assertThat(HttpClient.newHttpClient()
+                        .send(request, BodyHandlers.ofString())
+                        .body()
+                        .lines())
+                .containsExactly("1 1", "10 10", "300 300", "1 1");
     }
 
     private void assertOldNodeReadsHalfAnEmoji() throws IOException {

@@ -89,7 +89,7 @@ final class DeliveryCopy extends MessageCopy
 
     @Override
     public String endpointName() {
-        return session.flow.endpointName;
+        return session.flow.request.endpointName();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.cluster.delivery;
 
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.engine.deliver.BeanCommit;
+import io.reprise.broker.engine.deliver.Poller;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -92,6 +93,9 @@ final class HostedSession {
         isAnswered = waits && connection != null;
         isLastTake = wasWaiting && !prefetchOnAck && connection == null;
         BeanCommit.requestedOverLink(session, prefetchOnAck);
+        if (limit == taken && connection == null) {
+            Poller.spansSessions(session, flow.link());
+        }
         resume();
     }
 

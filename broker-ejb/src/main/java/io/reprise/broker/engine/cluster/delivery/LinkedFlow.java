@@ -27,22 +27,24 @@ final class LinkedFlow implements ConsumerFlow, CommittingFlow, ProbingFlow, Lin
     final LinkedOwner owner;
     final long id;
     final boolean selective;
-    final String endpointName;
+    final BindRequest request;
+    final OwnSends ownSends;
     private final Set<LinkedSession> sessions = ConcurrentHashMap.newKeySet();
     private volatile Optional<FlowEnd> end = Optional.empty();
     private volatile boolean closed;
     private volatile Optional<ConsumerPause> pause = Optional.empty();
     private volatile @Nullable Runnable onPauseChange;
 
-    private LinkedFlow(LinkedOwner owner, BindRequest request) {
+    private LinkedFlow(LinkedOwner owner, Caller caller, BindRequest request) {
+        this.request = request;
         this.selective = !request.selector().isBlank();
-        this.endpointName = request.endpointName();
         this.owner = owner;
         id = owner.nextId();
+        ownSends = new OwnSends(this, caller);
     }
 
     static ConsumerFlow bind(LinkedOwner owner, Caller caller, BindRequest request) {
-        LinkedFlow flow = new LinkedFlow(owner, request);
+        LinkedFlow flow = new LinkedFlow(owner, caller, request);
         owner.open(Codecs.BIND
                 .at(owner.link().negotiatedLevel())
                 .write(CallerCodec.write(Command.BIND.to(flow.id), caller), request));

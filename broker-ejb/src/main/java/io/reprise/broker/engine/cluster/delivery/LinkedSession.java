@@ -53,6 +53,17 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     private @Nullable Runnable onClosed;
     private Request request = Request.NONE;
     private boolean prefetchOnAck;
+    private volatile boolean isBean;
+
+    /** Whether the owner has been told that the receiving thread also polls in other sessions. */
+    private boolean spansSessions;
+
+    /** Whether the owner has answered the latest poll. */
+    private boolean isAnswered;
+
+    /** That of the message which the latest receive got. Used only by the receiving thread. */
+    private @Nullable String latestMessageId;
+
     private long latestToken;
 
     /** False if the latest take was a {@link Poll}. */
@@ -130,32 +141,80 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
 
     @Override
     public synchronized boolean requestReadAhead() {
+        isBean = true;
         prefetchOnAck = true;
         return true;
     }
 
-    /**
-     * The owner makes a {@link Poll} wait for the sends that precede it. Only a receive's first take is sent as one, because a batch would
-     * otherwise go on as long as a sender does. The other takes wait for this node's sends, without the monitor.
-     */
+    /** The owner makes a {@link Poll} wait for the sends that precede it. The takes that complete a batch are sent as polls too. */
     @Override
     public @Nullable Delivery takeNow(BooleanSupplier timedOut) {
         OptionalLong start = remote ? OptionalLong.empty() : Receive.startOf(timedOut);
-        boolean polls = Receive.isPoll(timedOut) && !start.equals(servedReceive);
+        if (start.isEmpty()) {
+            return takeNow(timedOut, false);
+        }
+        reportIfThreadSpansSessions();
+        boolean polls = Receive.isPoll(timedOut) || start.equals(servedReceive);
         Delivery next = takeNow(timedOut, polls);
-        if (next == null && start.isPresent() && !polls && hasWaitedForSends(start.getAsLong())) {
+        if (next == null && !polls && Receive.isLast(timedOut)) {
+            next = takeLastIfAnswered();
+        }
+        if (next == null && hasWaitedForOwnSends(start.getAsLong())) {
             next = takeNow(timedOut, false);
         }
         if (next != null) {
             servedReceive = start;
         }
-        return next;
+        return received(next);
     }
 
-    private boolean hasWaitedForSends(long startNanos) {
-        return !isEnded()
-                && !Thread.currentThread().isInterrupted()
-                && SendBarrier.of(owner.link()).awaitForRead(startNanos);
+    private @Nullable Delivery takeLastIfAnswered() {
+        long sendWaitNanos = sendWaitNanos();
+        synchronized (this) {
+            return sendWaitNanos > 0 && isAnswered ? takeLast(sendWaitNanos) : null;
+        }
+    }
+
+    /** Returns how long the owner may make this session wait for this node's sends. A bean only lingers, and waits for none. */
+    private long sendWaitNanos() {
+        return isBean ? 0 : SendBarrier.of(owner.link()).waitAtOwner().toNanos();
+    }
+
+    /** Call it without the monitor. An owner that has not answered is not asked again. */
+    private boolean hasWaitedForOwnSends(long startNanos) {
+        synchronized (this) {
+            if (!isClientThread()
+                    || !isAnswered
+                    || isEnded()
+                    || Thread.currentThread().isInterrupted()) {
+                return false;
+            }
+        }
+        return flow.ownSends.await(startNanos, latestMessageId);
+    }
+
+    private @Nullable Delivery received(@Nullable Delivery taken) {
+        if (taken != null) {
+            latestMessageId = taken.message().messageId();
+        }
+        return taken;
+    }
+
+    /** Beans and HTTP consumers take on threads of the server. */
+    private boolean isClientThread() {
+        return !remote && !isBean && !flow.request.overHttp();
+    }
+
+    /** A credit of zero tells the owner so, and has no other effect. */
+    private synchronized void reportIfThreadSpansSessions() {
+        if (isClientThread()
+                && owner.pollingThreads.spansSessions(flow.request)
+                && !spansSessions
+                && request == Request.NONE
+                && !isEnded()) {
+            spansSessions = true;
+            inbox.grant(0, false, false, false);
+        }
     }
 
     /** After a time-out the poll stays open, and its answer wakes the consumer. */
@@ -193,27 +252,36 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         return false;
     }
 
-    /** Only the owner knows which sends concern the endpoint. After a time-out it is asked once more, if this node has sent lately. */
     @Override
     public @Nullable Delivery take(Duration timeout) {
-        long sendWaitNanos = SendBarrier.of(owner.link()).waitAtOwner().toNanos();
-        synchronized (this) {
-            long deadlineNanos = System.nanoTime() + timeout.toNanos();
-            waits = !timeout.isZero();
-            long pollNanos = Math.max(MIN_POLL_NANOS, waits ? timeout.toNanos() : sendWaitNanos);
-            boolean isAnswered = !prefetchOnAck && awaitArrival(Request.POLL, System.nanoTime() + pollNanos);
-            Delivery next = next();
-            while (next == null && awaitArrival(Request.WAIT, deadlineNanos)) {
-                next = next();
-            }
-            if (next == null && isAnswered && waits && sendWaitNanos > timeout.toNanos()) {
-                next = takeLast(sendWaitNanos);
-            }
-            if (next == null && !prefetchOnAck && wakeUp == null) {
-                withdraw();
-            }
-            return next;
+        long startNanos = System.nanoTime();
+        reportIfThreadSpansSessions();
+        Delivery next = takeFromOwner(timeout, sendWaitNanos());
+        if (next == null && hasWaitedForOwnSends(startNanos)) {
+            next = takeFromOwner(Duration.ofNanos(1), 0);
         }
+        return received(next);
+    }
+
+    /** The owner knows which sends concern the endpoint. After a time-out it is asked once more, if this node has sent lately. */
+    private synchronized @Nullable Delivery takeFromOwner(Duration timeout, long sendWaitNanos) {
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
+        waits = !timeout.isZero();
+        long pollNanos = Math.max(MIN_POLL_NANOS, waits ? timeout.toNanos() : sendWaitNanos);
+        if (!prefetchOnAck) {
+            awaitArrival(Request.POLL, System.nanoTime() + pollNanos);
+        }
+        Delivery next = next();
+        while (next == null && awaitArrival(Request.WAIT, deadlineNanos)) {
+            next = next();
+        }
+        if (next == null && isAnswered && waits && sendWaitNanos > timeout.toNanos()) {
+            next = takeLast(sendWaitNanos);
+        }
+        if (next == null && !prefetchOnAck && wakeUp == null) {
+            withdraw();
+        }
+        return next;
     }
 
     /** The owner knows a {@link LastTake} by a poll that replaces an open wait. */
@@ -243,6 +311,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
                 // The caller waits for the answer itself. A wake-up left from an earlier wait would make it poll in an
                 // endless loop.
                 wakeUp = null;
+                isAnswered = false;
             }
             request = wanted;
             requested = messages;
@@ -258,6 +327,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         if (arrival == null) {
             return null;
         }
+        isAnswered = true;
         if (request != Request.POLL || lastNotice != Notice.DELIVERY || ++takenCount == requested) {
             request = Request.NONE;
         }

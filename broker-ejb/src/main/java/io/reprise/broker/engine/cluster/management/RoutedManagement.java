@@ -42,6 +42,20 @@ public final class RoutedManagement {
         });
     }
 
+    /** Returns a handle whose calls fail once this link has ended. */
+    public static VpnManagement over(Link link) {
+        return over(link, VpnManagement.class, CallChain.EMPTY);
+    }
+
+    private static <T> T over(Link link, Class<T> type, CallChain chain) {
+        return proxy(
+                type,
+                step -> switch (step.method().getAnnotation(Forwarded.class).value()) {
+                    case HANDLE -> over(link, step.method().getReturnType(), chain.then(step));
+                    default -> callOwner(chain.then(step), link);
+                });
+    }
+
     private <T> T handle(Class<T> type, CallChain chain) {
         return proxy(type, step -> call(step.method(), chain.then(step)));
     }

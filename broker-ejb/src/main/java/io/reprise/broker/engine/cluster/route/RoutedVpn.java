@@ -7,7 +7,6 @@ import io.reprise.broker.engine.cluster.body.LinkedBodies;
 import io.reprise.broker.engine.cluster.delivery.RoutedConnection;
 import io.reprise.broker.engine.cluster.link.Target;
 import io.reprise.broker.engine.cluster.live.RoutedLive;
-import io.reprise.broker.engine.cluster.management.RoutedManagement;
 import io.reprise.broker.engine.cluster.send.SendRequest;
 import io.reprise.broker.engine.cluster.send.SlotExchange;
 import io.reprise.broker.engine.cluster.send.Step;
@@ -31,7 +30,6 @@ import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.spi.consumer.PollLoop;
-import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.List;
 import java.util.Objects;
@@ -240,26 +238,13 @@ record RoutedVpn(
     }
 
     @Override
-    public boolean awaitSends(TopicFilter topics, long startNanos, PollLoop loop) {
+    public boolean awaitSends(Predicate<Message> wanted, long startNanos, PollLoop loop) {
         if (!(vpn.route().target() instanceof Target.Remote owner)) {
-            return local.awaitSends(topics, startNanos, loop);
+            return local.awaitSends(wanted, startNanos, loop);
         }
+        Poller poller = Poller.live(loop, Objects.requireNonNullElse(clientName, ""));
         return SendBarrier.of(owner.link())
-                .awaitForReceive(
-                        startNanos,
-                        topic -> !topic.isQueueTopic() && topics.matches(topic),
-                        loop,
-                        Poller.live(loop, Objects.requireNonNullElse(clientName, "")),
-                        this::awaitSignals);
-    }
-
-    /** The owner answers a read of snapshots only after it has signalled the subscribers of earlier messages. */
-    private void awaitSignals() {
-        try {
-            RoutedManagement.of(routes, name()).administration().snapshot("");
-        } catch (BrokerException ownerHasLeft) {
-            // The subscription has ended with the link.
-        }
+                .awaitForReceive(startNanos, send -> wanted.test(send.message()), loop, poller);
     }
 
     @Override

@@ -4,20 +4,21 @@ import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.LinkHandler;
 import io.reprise.broker.engine.cluster.SendBarrier;
 import io.reprise.broker.engine.cluster.ServiceId;
+import io.reprise.broker.engine.cluster.management.RoutedManagement;
 import io.reprise.broker.engine.configuration.EngineSettings;
-import io.reprise.broker.engine.deliver.PollBudgets;
 import io.reprise.broker.engine.deliver.Poller;
-import io.reprise.broker.engine.deliver.SendWatch;
+import io.reprise.broker.engine.deliver.ReturnedSend;
+import io.reprise.broker.engine.deliver.ReturnedSends;
+import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.consumer.PollLoop;
-import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.work.Uninterruptibly;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,11 @@ import org.jspecify.annotations.Nullable;
  * overtake them and stores nothing. It sends one such <em>probe</em> at a time, for all readers. Guarded by its monitor.
  */
 final class AdmittedSends implements LinkHandler, SendBarrier {
+    /** So many sends begin a probe without a reader. Beyond them, the owner's intake bounds those that are admitted while a probe is open. */
+    private static final int MAX_UNPROBED = 256;
+
+    private static final byte[] NO_BODY = {};
+
     private final Link link;
     private final EngineSettings settings;
 
@@ -35,62 +41,80 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     /** Like {@link #unprobedSinceNanos}, for the sends that the open probe covers; null if none is open. */
     private @Nullable Long probedSinceNanos;
 
-    private final SendWatch<TopicName> watch = new SendWatch<>();
-    private final PollBudgets<TopicName> budgets = new PollBudgets<>();
+    /** Those that no probe has confirmed, which the owner may have applied long ago, and those of the latest probe, which a receive may have missed. */
+    private final ReturnedSends<Send> sends;
 
+    private int unprobed;
     private @Nullable Long latestAdmittedNanos;
     private long probeStartNanos;
     private @Nullable Long probeEndNanos;
 
+    /** When the latest probe that has ended began. */
+    private long confirmedNanos = System.nanoTime();
+
+    private final class Send extends ReturnedSend {
+        Send(Message headers, String clientName, long senderThreadId) {
+            super(headers, clientName, senderThreadId);
+        }
+
+        @Override
+        public boolean await() {
+            return awaitApplied(nanos(), settings.sendWait());
+        }
+    }
+
     AdmittedSends(Link link, EngineSettings settings) {
         this.link = link;
         this.settings = settings;
+        this.sends = new ReturnedSends<>(settings.pollsAlwaysWait());
     }
 
-    /** Call it when the owner has admitted a send, before the sender is answered. */
-    void admitted(TopicName topic) {
+    /** Call it when the owner has admitted a send, before the sender is answered. Does not block. */
+    void admitted(SendRequest request, long senderThreadId) {
+        Message headers = request.unit().publishes().get(0).withBody(NO_BODY);
+        boolean needsProbe;
         synchronized (this) {
-            latestAdmittedNanos = System.nanoTime();
+            Send send = new Send(headers, Objects.requireNonNullElse(request.clientName(), ""), senderThreadId);
+            sends.add(send);
+            latestAdmittedNanos = send.nanos();
             if (unprobedSinceNanos == null) {
                 unprobedSinceNanos = latestAdmittedNanos;
             }
+            needsProbe = ++unprobed >= MAX_UNPROBED;
         }
-        watch.sent(topic);
+        if (needsProbe) {
+            probeIfNeeded(System.nanoTime());
+        }
     }
 
     @Override
-    public boolean awaitForReceive(
-            long startNanos, Predicate<TopicName> topics, PollLoop loop, Poller poller, Runnable awaitSignals) {
-        Runnable wait = () -> {
-            if (awaitForRead(startNanos)) {
-                awaitSignals.run();
-            }
-        };
-        Long oldestNanos = oldestNanos();
-        if (settings.pollsAlwaysWait() || oldestNanos == null) {
-            wait.run();
-            return true;
-        }
-        PollBudgets<TopicName>.Wait budgeted = budgets.polled(poller, loop, topics, true);
-        if (!budgeted.isAllowed()) {
-            return true;
-        }
-        AtomicBoolean goesOn = new AtomicBoolean();
-        Runnable lookOrWait = () -> {
-            // The latest send may be on another topic, so the oldest stands for all. They are not counted.
-            goesOn.set(isBefore(oldestNanos, startNanos)
-                    && loop.looks(startNanos, oldestNanos, oldestNanos, Integer.MAX_VALUE)
-                    && watch.goesOn(loop, oldestNanos, topics, () -> awaitForRead(startNanos)));
-            if (!goesOn.get()) {
-                wait.run();
-            }
-        };
-        budgeted.end(watch.sentDuring(lookOrWait));
-        return !goesOn.get();
+    public List<? extends ReturnedSend> unseen(
+            long startNanos, @Nullable String latestMessageId, Predicate<ReturnedSend> wanted) {
+        return sends.before(startNanos, isUnseen(startNanos, latestMessageId).and(wanted));
     }
 
-    private synchronized @Nullable Long oldestNanos() {
-        return probedSinceNanos != null ? probedSinceNanos : unprobedSinceNanos;
+    @Override
+    public boolean awaitForReceive(long startNanos, Predicate<ReturnedSend> wanted, PollLoop loop, Poller poller) {
+        return sends.awaitForReceive(
+                startNanos, isUnseen(startNanos, loop.latestMessageId()).and(wanted), loop, poller);
+    }
+
+    /** Leaves out the sends that were confirmed before the receive began, and those up to the consumer's latest message. */
+    private Predicate<Send> isUnseen(long startNanos, @Nullable String latestId) {
+        long seenNanos = seenNanos(startNanos);
+        List<Send> received = latestId == null
+                ? List.of()
+                : sends.before(
+                        startNanos, send -> latestId.equals(send.message().messageId()));
+        return send -> send.nanos() - seenNanos >= 0
+                && (received.isEmpty() || send.nanos() - received.get(0).nanos() > 0);
+    }
+
+    /** As on the owner, nobody waits for a send that has taken longer than the limit. */
+    private synchronized long seenNanos(long startNanos) {
+        long oldestNanos = System.nanoTime() - settings.sendWait().toNanos();
+        sends.removeBefore(oldestNanos);
+        return hasConfirmedSince(startNanos) ? oldestNanos : confirmedNanos;
     }
 
     @Override
@@ -102,24 +126,24 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     }
 
     @Override
-    public boolean awaitForRead(long startNanos) {
-        return await(startNanos, settings.sendWait());
-    }
-
-    @Override
     public void awaitForStatistics(long startNanos) {
-        await(startNanos, settings.statisticsWait());
+        awaitApplied(startNanos, settings.statisticsWait());
     }
 
     /** The limit runs from the start of each probe, so no reader waits once the owner's commit hangs. */
-    private boolean await(long startNanos, Duration limit) {
+    private boolean awaitApplied(long startNanos, Duration limit) {
         if (!awaitProbe(startNanos, limit)) {
             return false;
         }
+        probeIfNeeded(startNanos);
+        return awaitProbe(startNanos, limit) && hasConfirmedSince(startNanos);
+    }
+
+    private void probeIfNeeded(long startNanos) {
         if (beginProbe(startNanos)) {
-            var unused = probe().whenComplete((answer, failure) -> endProbe());
+            var unused = probe().thenRunAsync(this::awaitSignals, link.workers())
+                    .whenComplete((done, failure) -> endProbe());
         }
-        return awaitProbe(startNanos, limit) && hasEndedSince(startNanos);
     }
 
     /** Waits for the open probe, if it covers a send from before the start. Returns false if it takes too long. */
@@ -136,6 +160,7 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
         }
         probedSinceNanos = unprobedSinceNanos;
         unprobedSinceNanos = null;
+        unprobed = 0;
         probeStartNanos = System.nanoTime();
         return true;
     }
@@ -145,13 +170,20 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
         return link.request(ServiceId.SEND, probe.encode(link, List.of()));
     }
 
+    /** The owner answers a read of snapshots only after it has signalled the live subscribers of earlier messages. */
+    private void awaitSignals() {
+        RoutedManagement.over(link).administration().snapshot("");
+    }
+
     private synchronized void endProbe() {
+        sends.removeBefore(confirmedNanos);
+        confirmedNanos = probeStartNanos;
         probedSinceNanos = null;
         probeEndNanos = System.nanoTime();
         notifyAll();
     }
 
-    private synchronized boolean hasEndedSince(long startNanos) {
+    private synchronized boolean hasConfirmedSince(long startNanos) {
         return probeEndNanos != null && probeEndNanos - startNanos >= 0;
     }
 

@@ -59,6 +59,7 @@ public final class PollLoop {
 
     private long servedInSession;
     private long nullsInARow;
+    private @Nullable String latestMessageId;
 
     /** When the consumer last got a message or began to wait for one that was sent. */
     private long activeNanos;
@@ -160,6 +161,16 @@ public final class PollLoop {
     /** Records a remote client's receive that a pushed message has answered. */
     public void answered() {
         beginUnlessRunning(nanoTime.getAsLong());
+    }
+
+    /** Records a message that a subscriber without a queue has got. A node that does not own the VPN learns from it that a send has been applied. */
+    public void received(Delivery delivery) {
+        latestMessageId = delivery.message().messageId();
+    }
+
+    /** Returns the id of the message that was last {@link #received}, if it has one. */
+    public @Nullable String latestMessageId() {
+        return latestMessageId;
     }
 
     /** Whether the consumer has gone on polling although it gets nothing. */

@@ -1,6 +1,7 @@
 package io.reprise.broker.web.simulation;
 
 import io.reprise.broker.engine.simulation.ConfigurationChanges;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
@@ -287,14 +288,21 @@ final class Configuration {
     void reset() {
         undo.forEach(Runnable::run);
         initialSettings.forEach((endpoint, initial) -> {
-            int partitions = vpn.endpoint(endpoint).orElseThrow().settings().partitionCount();
             EndpointSettings settings =
-                    partitions == 0 ? initial : initial.shared().with(Map.of("partitionCount", partitions));
+                    withTypeOf(vpn.endpoint(endpoint).orElseThrow().settings(), initial);
             onEndpoint(
                     endpoint,
                     "resets",
                     administration -> administration.changeEndpoint(Vpn.kind(endpoint), endpoint, settings, -1));
         });
+    }
+
+    /** The broker refuses to change a queue's type during a replay, and its partitions while it has messages. */
+    private static EndpointSettings withTypeOf(EndpointSettings current, EndpointSettings settings) {
+        if (current.partitionCount() > 0) {
+            return settings.shared().with(Map.of("partitionCount", current.partitionCount()));
+        }
+        return current.isLastValueQueue() ? settings.with(EndpointAttributes.MAX_SPOOL_USAGE, 0L) : settings;
     }
 
     /** Returns the time of the request. */

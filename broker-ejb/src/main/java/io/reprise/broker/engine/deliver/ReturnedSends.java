@@ -1,0 +1,124 @@
+package io.reprise.broker.engine.deliver;
+
+import io.reprise.broker.model.spi.consumer.PollLoop;
+import io.reprise.broker.model.work.Uninterruptibly;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Predicate;
+
+/**
+ * The sends for which readers wait, and the rule by which a poll does so [LOG.md L5]. The VPN's owner and the other nodes both use it, and bound the
+ * sends that they add. Thread-safe.
+ */
+public final class ReturnedSends<S extends ReturnedSend> {
+    /** How many of the sends during a wait its budgets consider. */
+    private static final int MAX_SENT_MEANWHILE = 256;
+
+    private final Queue<S> sends = new ConcurrentLinkedQueue<>();
+
+    /** One entry for each thread whose {@link PollLoop} is looking for a further send. */
+    private final Map<CompletableFuture<Boolean>, Predicate<S>> looks = new ConcurrentHashMap<>();
+
+    private final PollBudgets<S> budgets = new PollBudgets<>(System::nanoTime);
+    private final boolean pollsAlwaysWait;
+
+    public ReturnedSends(boolean pollsAlwaysWait) {
+        this.pollsAlwaysWait = pollsAlwaysWait;
+    }
+
+    /** Does not block. */
+    public void add(S send) {
+        sends.add(send);
+        if (!looks.isEmpty()) {
+            looks.forEach((seen, filter) -> {
+                if (filter.test(send)) {
+                    seen.complete(true);
+                }
+            });
+        }
+    }
+
+    void remove(S send) {
+        sends.remove(send);
+    }
+
+    /** Removes the sends from before a moment. They must have been added in the order of their creation, and only one thread may call this at a time. */
+    public void removeBefore(long nanos) {
+        for (S oldest = sends.peek(); oldest != null && oldest.nanos() - nanos < 0; oldest = sends.peek()) {
+            sends.remove();
+        }
+    }
+
+    boolean isEmpty() {
+        return sends.isEmpty();
+    }
+
+    /** Returns the matching sends up to a moment, oldest first. */
+    public List<S> before(long startNanos, Predicate<S> filter) {
+        List<S> found = new ArrayList<>(0);
+        for (S send : sends) {
+            if (send.nanos() - startNanos <= 0 && filter.test(send)) {
+                found.add(send);
+            }
+        }
+        return found;
+    }
+
+    /**
+     * Waits before a receive that has found nothing looks again. Returns false if the receive must end its loop instead.
+     *
+     * @param wanted whether the consumer would get a send's message. It also runs on senders' threads
+     */
+    public boolean awaitForReceive(long startNanos, Predicate<S> wanted, PollLoop loop, Poller poller) {
+        List<S> earlier = before(startNanos, wanted);
+        if (pollsAlwaysWait || sends.isEmpty() || earlier.stream().anyMatch(send -> send.isOfThread(poller))) {
+            earlier.forEach(S::await);
+            return true;
+        }
+        boolean isOfConnection = earlier.stream().anyMatch(send -> send.isOfConnection(poller));
+        PollBudgets<S>.Wait wait = budgets.polled(poller, loop, wanted, isOfConnection);
+        if (earlier.isEmpty() || !wait.isAllowed()) {
+            return true;
+        }
+        Predicate<S> isLater = send -> send.nanos() - startNanos > 0;
+        boolean goesOn = loop.looks(
+                        startNanos,
+                        earlier.get(0).nanos(),
+                        earlier.get(earlier.size() - 1).nanos(),
+                        earlier.size())
+                && seesFurtherSend(loop, earlier, isLater.and(wanted));
+        if (!goesOn) {
+            earlier.forEach(S::await);
+        }
+        wait.end(sends.stream().filter(isLater).limit(MAX_SENT_MEANWHILE).toList());
+        return !goesOn;
+    }
+
+    /** Waits for the earlier sends and a little longer, unless a further one is known or expected. */
+    private boolean seesFurtherSend(PollLoop loop, List<S> earlier, Predicate<S> isFurther) {
+        if (sends.stream().anyMatch(isFurther) || loop.expectsFurtherSend()) {
+            return true;
+        }
+        CompletableFuture<Boolean> seen = new CompletableFuture<>();
+        looks.put(seen, isFurther);
+        try {
+            if (!earlier.stream().allMatch(S::await)) {
+                return false;
+            }
+            boolean isSlow = !seen.isDone();
+            if (!Uninterruptibly.awaitDone(
+                    seen, loop.patienceNanos(earlier.get(0).nanos()))) {
+                return false;
+            }
+            loop.sawFurtherSend(isSlow);
+            return true;
+        } finally {
+            looks.remove(seen);
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package io.reprise.broker.engine.routing;
+
+import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.engine.fixture.InMemoryBroker;
+import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.fixture.ReplayLogs;
+import io.reprise.broker.engine.store.InMemoryVpnStore;
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.endpoint.Prefetch;
+import io.reprise.broker.model.endpoint.RedeliveryOverride;
+import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.message.DeliveryMode;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageBuilder;
+import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.MessageVpn;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a test on a broker whose commits are slow, and whose readers wait without a limit. The queue {@code q} subscribes to the topic {@code t}. */
+final class SlowDisk {
+    static final Duration SLOW_DISK = Duration.ofMillis(20);
+    static final Duration NO_LIMIT = Duration.ofDays(1);
+    static final List<TopicFilter> TOPIC = TestVpn.filters("t");
+    static final int SENT = 3;
+
+    private SlowDisk() {}
+
+    static @Nullable Delivery poll(DeliverySession session, boolean timed) {
+        return timed ? session.receive(Duration.ofNanos(1)) : session.receiveNow();
+    }
+
+    static void storeBacklog(Broker api, int messages) {
+        WorkUnit unit = new WorkUnit();
+        IntStream.range(0, messages).forEach(i -> unit.publish(TestVpn.message("t", "stored")));
+        vpn(api).commit(unit).orThrow();
+    }
+
+    static void onOneServer(Consumer<Broker> test) {
+        onOneServer((api, store) -> test.accept(api));
+    }
+
+    static void onOneServer(BiConsumer<Broker, InMemoryVpnStore> test) {
+        onOneServer(false, test);
+    }
+
+    static void onOneServer(boolean pollsAlwaysWait, BiConsumer<Broker, InMemoryVpnStore> test) {
+        try (InMemoryBroker broker = InMemoryBroker.start(
+                InstantSource.system(),
+                settings -> settings.withSendWait(NO_LIMIT).withPollsAlwaysWait(pollsAlwaysWait))) {
+            run(test, broker.api(), broker.store(Broker.DEFAULT_VPN));
+        }
+    }
+
+    static void onOtherNode(Consumer<Broker> test) {
+        onOtherNode(false, (api, store) -> test.accept(api));
+    }
+
+    static void onOtherNode(boolean pollsAlwaysWait, BiConsumer<Broker, InMemoryVpnStore> test) {
+        try (InMemoryCluster cluster = InMemoryCluster.start(
+                2, settings -> settings.withSendWait(NO_LIMIT).withPollsAlwaysWait(pollsAlwaysWait))) {
+            InMemoryCluster.Node other = cluster.node(cluster.node(0).owns(Broker.DEFAULT_VPN) ? 1 : 0);
+            run(test, other.api(), cluster.catalog().store(Broker.DEFAULT_VPN));
+        }
+    }
+
+    private static void run(BiConsumer<Broker, InMemoryVpnStore> test, Broker api, InMemoryVpnStore store) {
+        prepare(api);
+        store.slowAppends(SLOW_DISK);
+        test.accept(api, store);
+        store.slowAppends(Duration.ZERO);
+    }
+
+    static void prepare(Broker api) {
+        ReplayLogs.enable(administration(api));
+        administration(api).createEndpoint(QUEUE, "q", queue(), TOPIC);
+    }
+
+    static EndpointSettings queue() {
+        return TestVpn.queue().shared().with(EndpointAttributes.RESPECT_MSG_PRIORITY_ENABLED, true);
+    }
+
+    static MessageBuilder message() {
+        return message("t");
+    }
+
+    static MessageBuilder message(String topic) {
+        return Message.to(TopicName.of(topic))
+                .deliveryMode(DeliveryMode.NON_PERSISTENT)
+                .text("m");
+    }
+
+    static void send(Broker api, int times, MessageBuilder message) {
+        for (int i = 0; i < times; i++) {
+            assertThat(vpn(api).commit(WorkUnit.sending(message.build()))).isInstanceOf(CommitOutcome.Admitted.class);
+        }
+    }
+
+    static MessageVpn vpn(Broker api) {
+        return api.vpn(Broker.DEFAULT_VPN);
+    }
+
+    static VpnAdministration administration(Broker api) {
+        return api.administration(Broker.DEFAULT_VPN);
+    }
+
+    static BindRequest selecting(String selector) {
+        return new BindRequest(QUEUE, "q", "test", selector, Prefetch.INHERIT, RedeliveryOverride.NONE);
+    }
+
+    static DeliverySession consume(Broker api) {
+        return consume(api, "");
+    }
+
+    static DeliverySession consume(Broker api, String selector) {
+        return vpn(api).bind(selecting(selector)).openSession();
+    }
+
+    static long count(Supplier<?> next) {
+        return Stream.generate(next).takeWhile(Objects::nonNull).count();
+    }
+}
