@@ -12,7 +12,10 @@ import java.util.Set;
 final class LeftRecords {
     private final NarayanaLog log;
 
-    /** Recovery rewrites a record in place, so a read can fail for a moment. Empty for a record that has never been readable. */
+    /**
+     * Recovery rewrites a record in place, so the list can miss it and a read can fail for a moment [WILDFLY.md 51].
+     * Empty for a record that has never been readable.
+     */
     private final Map<String, Optional<LoggedTransaction>> lastRead = new HashMap<>();
 
     LeftRecords(NarayanaLog log) {
@@ -20,8 +23,12 @@ final class LeftRecords {
     }
 
     synchronized List<LoggedTransaction> read() throws Exception {
-        List<String> ids = log.leftToRecovery();
-        lastRead.keySet().retainAll(Set.copyOf(ids));
+        Set<String> ids = Set.copyOf(log.leftToRecovery());
+        for (String known : List.copyOf(lastRead.keySet())) {
+            if (!ids.contains(known) && !log.canOpen(known)) {
+                lastRead.remove(known);
+            }
+        }
         for (String id : ids) {
             Optional<LoggedTransaction> last = lastRead.get(id);
             if (last == null) {

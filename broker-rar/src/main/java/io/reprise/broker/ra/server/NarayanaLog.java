@@ -40,7 +40,13 @@ public record NarayanaLog(Callable<ClassLoader> narayana) {
                 store().call("currentState", uid(record), RECORD_TYPE).value());
     }
 
-    /** Returns the ids of the records whose transactions are left to recovery. */
+    /** Like {@link #contains}, but false also for a file that was deleted by hand, which the store still has in its cache. */
+    public boolean canOpen(String record) throws Exception {
+        return lookUp(record)
+                && store().call("read_committed", uid(record), RECORD_TYPE).value() != null;
+    }
+
+    /** Returns the ids of the records whose transactions are left to recovery. It can miss one that is just being rewritten. */
     public List<String> leftToRecovery() throws Exception {
         Object uids = load("state.InputObjectState").type().getConstructor().newInstance();
         if (!store().call("allObjUids", RECORD_TYPE, uids).isTrue()) {

@@ -3,16 +3,10 @@ package io.reprise.broker.ra.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.arjuna.ats.arjuna.AtomicAction;
-import com.arjuna.ats.internal.jta.resources.arjunacore.XAResourceRecord;
-import com.arjuna.ats.jta.xa.XidImple;
-import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.ra.fake.TestTransactions;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import javax.transaction.xa.XAException;
-import javax.transaction.xa.XAResource;
-import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,9 +29,9 @@ class LoggedTransactionTest {
         transaction.begin();
         String id = transaction.get_uid().stringForm();
         List<LoggedTransaction.Participant> failed =
-                new ArrayList<>(List.of(enlist(transaction, "first", XAException.XA_RETRY)));
+                new ArrayList<>(List.of(FailingBranches.enlist(transaction, "first", XAException.XA_RETRY)));
         for (String name : List.of("", "a", "ab", "abc", "java:/Bücher laden")) {
-            failed.add(enlist(transaction, name, errorCode));
+            failed.add(FailingBranches.enlist(transaction, name, errorCode));
         }
         assertThat(log.isRunning(id)).isTrue();
 
@@ -50,22 +44,5 @@ class LoggedTransactionTest {
         assertThat(LoggedTransaction.idOf(failed.get(0).xid())).isEqualTo(id);
         log.delete(id);
         assertThat(log.read(id)).isEmpty();
-    }
-
-    private static LoggedTransaction.Participant enlist(AtomicAction transaction, String name, int errorCode) {
-        Xid xid = new XidImple(transaction.get_uid(), true, 0);
-        XAResource failing = (XAResource) Proxy.newProxyInstance(
-                XAResource.class.getClassLoader(),
-                new Class<?>[] {XAResource.class},
-                (proxy, method, arguments) -> switch (method.getName()) {
-                    case "prepare" -> XAResource.XA_OK;
-                    case "toString" -> name;
-                    default -> throw new XAException(errorCode);
-                });
-        XAResourceRecord record = new XAResourceRecord(null, new NamedResource(failing, name), xid, null);
-        record.setProductName("Database");
-        record.setJndiName(name);
-        transaction.add(record);
-        return new LoggedTransaction.Participant(BranchId.of(xid), "Database", "", name);
     }
 }
