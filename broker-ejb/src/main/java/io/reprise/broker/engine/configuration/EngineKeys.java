@@ -110,13 +110,14 @@ public final class EngineKeys {
             86_400_000,
             30_000,
             "Time for which a consumer may hold a message without progress before its endpoint is reported as stuck.");
-    public static final Attribute<Boolean> POLLS_ALWAYS_WAIT = ALL.declare(
-            "reprise.engine.pollsAlwaysWait",
-            new AttributeType.Flag(),
+    public static final Attribute<PollWait> POLL_WAIT = ALL.declare(
+            "reprise.engine.pollWait",
+            new AttributeType.Choice<>(PollWait.class, PollWait::word),
             "",
-            false,
-            "Makes a receive wait for earlier non-persistent sends even in the middle of a loop whose sender goes on "
-                    + "(docs/guarantees.md). A loop that receives until it gets null may then never end.");
+            PollWait.LIMITED,
+            "Whether a receive waits for non-persistent sends that have returned but are not on disk yet "
+                    + "(docs/guarantees.md). With always, a loop that receives until it gets null may never end "
+                    + "beside a steady sender. With never, a receive can miss a message that was just sent.");
     public static final Attribute<Long> REPLAY_LOG_WAIT = number(
             "reprise.engine.replayLogWait",
             "ms",

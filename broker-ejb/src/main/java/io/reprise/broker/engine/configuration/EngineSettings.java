@@ -29,7 +29,7 @@ public record EngineSettings(
         long backlogMemoryBytes,
         Duration maxFailurePause,
         Duration stuckDeliveryAge,
-        boolean pollsAlwaysWait,
+        PollWait pollWait,
         Duration sendWait) {
     private static final long MIB = 1 << 20;
     private static final Duration SEND_WAIT = Duration.ofSeconds(2);
@@ -56,7 +56,7 @@ public record EngineSettings(
                 configuration.number(EngineKeys.BACKLOG_MEMORY) * MIB,
                 configuration.millis(EngineKeys.MAX_FAILURE_PAUSE),
                 configuration.millis(EngineKeys.STUCK_DELIVERY_AGE),
-                configuration.values().get(EngineKeys.POLLS_ALWAYS_WAIT),
+                configuration.values().get(EngineKeys.POLL_WAIT),
                 SEND_WAIT);
     }
 

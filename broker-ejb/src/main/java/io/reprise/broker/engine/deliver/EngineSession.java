@@ -161,7 +161,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         if (beanCommit.isBean()) {
             return takeUntil(deadlineNanos, timedOut, () -> takeNow(timedOut));
         }
-        if (context().sends().isEmpty()) {
+        if (!context().sends().concernReceives()) {
             return pollLoop().took(startNanos, takeUntil(deadlineNanos, timedOut, () -> takeApplied(timedOut)));
         }
         TakeAfterSends receive = new TakeAfterSends(this, startNanos, () -> takeApplied(timedOut));
@@ -227,7 +227,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
 
     private @Nullable EngineDelivery takeNow(OptionalLong start, BooleanSupplier timedOut) {
         // A new consumer also begins after earlier sends.
-        if (context().sends().isEmpty() || (start.isEmpty() && hasTaken && !beanCommit.isLinkedClient())) {
+        if (!context().sends().concernReceives() || (start.isEmpty() && hasTaken && !beanCommit.isLinkedClient())) {
             return takeApplied(timedOut);
         }
         TakeAfterSends receive =

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.configuration.PollWait;
 import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.work.Uninterruptibly;
 import java.util.ArrayList;
@@ -25,10 +26,10 @@ public final class ReturnedSends<S extends ReturnedSend> {
     private final Map<CompletableFuture<Boolean>, Predicate<S>> looks = new ConcurrentHashMap<>();
 
     private final PollBudgets<S> budgets = new PollBudgets<>(System::nanoTime);
-    private final boolean pollsAlwaysWait;
+    private final PollWait pollWait;
 
-    public ReturnedSends(boolean pollsAlwaysWait) {
-        this.pollsAlwaysWait = pollsAlwaysWait;
+    public ReturnedSends(PollWait pollWait) {
+        this.pollWait = pollWait;
     }
 
     /** Does not block. */
@@ -58,6 +59,11 @@ public final class ReturnedSends<S extends ReturnedSend> {
         return sends.isEmpty();
     }
 
+    /** Whether there is any that a receive might wait for. */
+    public boolean concernReceives() {
+        return pollWait != PollWait.NEVER && !sends.isEmpty();
+    }
+
     /** Returns the matching sends up to a moment, oldest first. */
     public List<S> before(long startNanos, Predicate<S> filter) {
         List<S> found = new ArrayList<>(0);
@@ -75,8 +81,11 @@ public final class ReturnedSends<S extends ReturnedSend> {
      * @param wanted whether the consumer would get a send's message. It also runs on senders' threads
      */
     public boolean awaitForReceive(long startNanos, Predicate<S> wanted, PollLoop loop, Poller poller) {
+        if (!concernReceives()) {
+            return true;
+        }
         List<S> earlier = before(startNanos, wanted);
-        if (pollsAlwaysWait || sends.isEmpty() || earlier.stream().anyMatch(send -> send.isOfThread(poller))) {
+        if (pollWait == PollWait.ALWAYS || earlier.stream().anyMatch(send -> send.isOfThread(poller))) {
             earlier.forEach(S::await);
             return true;
         }

@@ -27,7 +27,7 @@ public final class UnappliedSends {
 
     /** @param stalledNanos how long the current commit has been running; {@link Long#MAX_VALUE} if the database is known to be unavailable */
     public UnappliedSends(EngineSettings settings, LongSupplier stalledNanos) {
-        this.sends = new ReturnedSends<>(settings.pollsAlwaysWait());
+        this.sends = new ReturnedSends<>(settings.pollWait());
         this.readWaitNanos = settings.sendWait().toNanos();
         this.statisticsWaitNanos = settings.statisticsWait().toNanos();
         this.stalledNanos = stalledNanos;
@@ -99,6 +99,10 @@ public final class UnappliedSends {
 
     public boolean isEmpty() {
         return sends.isEmpty();
+    }
+
+    boolean concernReceives() {
+        return sends.concernReceives();
     }
 
     /** Whether any has another priority than the default. */

@@ -58,7 +58,7 @@ class ConfigurationTest {
                 entry("reprise.engine.backlogMemory", "49"),
                 entry("reprise.engine.maxFailurePause", "11"),
                 entry("reprise.engine.stuckDeliveryAge", "1200"),
-                entry("reprise.engine.pollsAlwaysWait", "true"),
+                entry("reprise.engine.pollWait", "Never"),
                 entry("reprise.engine.idleTransaction", "6")));
 
         assertThat(EngineSettings.from(configuration, "n"))
@@ -79,7 +79,7 @@ class ConfigurationTest {
                         49 << 20,
                         Duration.ofMillis(11),
                         Duration.ofMillis(1_200),
-                        true,
+                        PollWait.NEVER,
                         Duration.ofSeconds(2)));
         assertThat(DatabaseOptions.from(configuration))
                 .isEqualTo(new DatabaseOptions(
@@ -190,7 +190,7 @@ class ConfigurationTest {
         for (Attribute<?> key : Stream.of(EngineKeys.ALL, UpgradeKeys.ALL)
                 .flatMap(keys -> keys.all().stream())
                 .toList()) {
-            table.row("`" + key.name() + "`", key.allowed(), "`" + key.defaultValue() + "`", key.text());
+            table.row("`" + key.name() + "`", key.allowed(), "`" + defaultOf(key) + "`", key.text());
         }
 
         MarkdownTable common = table.take(
@@ -201,12 +201,16 @@ class ConfigurationTest {
                 "reprise.engine.publishTimeout",
                 "reprise.engine.stuckDeliveryAge",
                 "reprise.engine.maxFailurePause",
-                "reprise.engine.pollsAlwaysWait",
+                "reprise.engine.pollWait",
                 "reprise.engine.maxPublisherIds",
                 "reprise.upgrade.hold");
 
         CheckedInDocument page = CheckedInDocument.named("reference/system-properties.md");
         page.assertSectionEquals("Engine", common);
         page.assertSectionEquals("Tuning the engine", "Few installations need to change these.\n\n" + table);
+    }
+
+    private static <T> Object defaultOf(Attribute<T> key) {
+        return key.write(key.defaultValue());
     }
 }

@@ -17,6 +17,7 @@ import static io.reprise.broker.engine.routing.SlowDisk.vpn;
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.configuration.PollWait;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.Latches;
 import io.reprise.broker.engine.fixture.SteadySender;
@@ -113,8 +114,8 @@ class PollBesideSenderTest {
                 }
             });
         };
-        onOneServer(true, (api, store) -> test.accept(api));
-        onOtherNode(true, (api, store) -> test.accept(api));
+        onOneServer(PollWait.ALWAYS, (api, store) -> test.accept(api));
+        onOtherNode(PollWait.ALWAYS, (api, store) -> test.accept(api));
     }
 
     /** Each send begins while the consumer works on the message before, so none begins during a commit. */

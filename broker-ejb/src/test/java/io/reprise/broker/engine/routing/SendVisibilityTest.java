@@ -359,7 +359,7 @@ class SendVisibilityTest {
             }
         };
         onOneServer(test);
-        onOtherNode(false, test);
+        onOtherNode(test);
     }
 
     @Test
@@ -407,7 +407,7 @@ class SendVisibilityTest {
             }
         };
         onOneServer(test);
-        onOtherNode(false, test);
+        onOtherNode(test);
     }
 
     @Test
@@ -431,7 +431,7 @@ class SendVisibilityTest {
             }
         };
         onOneServer(test);
-        onOtherNode(false, test);
+        onOtherNode(test);
     }
 
     /** A node that does not own the VPN must not keep the headers of all its sends until somebody reads. */

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.routing;
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.configuration.PollWait;
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.ReplayLogs;
@@ -60,24 +61,28 @@ final class SlowDisk {
     }
 
     static void onOneServer(BiConsumer<Broker, InMemoryVpnStore> test) {
-        onOneServer(false, test);
+        onOneServer(PollWait.LIMITED, test);
     }
 
-    static void onOneServer(boolean pollsAlwaysWait, BiConsumer<Broker, InMemoryVpnStore> test) {
+    static void onOneServer(PollWait pollWait, BiConsumer<Broker, InMemoryVpnStore> test) {
         try (InMemoryBroker broker = InMemoryBroker.start(
                 InstantSource.system(),
-                settings -> settings.withSendWait(NO_LIMIT).withPollsAlwaysWait(pollsAlwaysWait))) {
+                settings -> settings.withSendWait(NO_LIMIT).withPollWait(pollWait))) {
             run(test, broker.api(), broker.store(Broker.DEFAULT_VPN));
         }
     }
 
     static void onOtherNode(Consumer<Broker> test) {
-        onOtherNode(false, (api, store) -> test.accept(api));
+        onOtherNode((api, store) -> test.accept(api));
     }
 
-    static void onOtherNode(boolean pollsAlwaysWait, BiConsumer<Broker, InMemoryVpnStore> test) {
+    static void onOtherNode(BiConsumer<Broker, InMemoryVpnStore> test) {
+        onOtherNode(PollWait.LIMITED, test);
+    }
+
+    static void onOtherNode(PollWait pollWait, BiConsumer<Broker, InMemoryVpnStore> test) {
         try (InMemoryCluster cluster = InMemoryCluster.start(
-                2, settings -> settings.withSendWait(NO_LIMIT).withPollsAlwaysWait(pollsAlwaysWait))) {
+                2, settings -> settings.withSendWait(NO_LIMIT).withPollWait(pollWait))) {
             InMemoryCluster.Node other = cluster.node(cluster.node(0).owns(Broker.DEFAULT_VPN) ? 1 : 0);
             run(test, other.api(), cluster.catalog().store(Broker.DEFAULT_VPN));
         }

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -146,6 +147,9 @@ public final class AttributeList {
         AttributeType<?> type = attribute == null ? null : attribute.type();
         if (type instanceof AttributeType.Flag && text.matches("(?i)true|false")) {
             return Boolean.valueOf(text);
+        }
+        if (type instanceof AttributeType.Choice && type.read(text.toLowerCase(Locale.ROOT)) != null) {
+            return text.toLowerCase(Locale.ROOT);
         }
         return type instanceof AttributeType.Whole && text.matches("[+-]?[0-9]{1,18}") ? Long.valueOf(text) : text;
     }

@@ -13,6 +13,8 @@ import io.reprise.broker.model.spi.access.Credentials;
 import io.reprise.broker.model.spi.wire.Protocol;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.ra.adapter.WireProtocols;
+import io.reprise.broker.ra.jms.ConnectionSettings;
+import io.reprise.broker.ra.jms.RepriseConnectionFactory;
 import io.reprise.broker.ra.wire.WireHost;
 import io.reprise.broker.ra.wire.WireServer;
 import io.reprise.broker.ra.wire.WireSettings;
@@ -24,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ForkJoinPool;
 import java.util.function.UnaryOperator;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.apache.qpid.jms.JmsConnectionFactory;
@@ -115,6 +118,12 @@ public final class TwoNodes implements AfterEachCallback {
                 "tcp://127.0.0.1:" + port(node, Protocol.CORE) + "?useEpoll=false&useKQueue=false" + options,
                 "ann",
                 "secret"));
+    }
+
+    /** Returns the factory of an application in the node's server. */
+    public ConnectionFactory local(int node) {
+        return new RepriseConnectionFactory(
+                node(node)::broker, "default", ConnectionSettings.DEFAULTS, ForkJoinPool.commonPool());
     }
 
     public ConnectionFactory amqp(int node, String query) {

@@ -5,15 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.fixture.Latches;
 import io.reprise.broker.engine.fixture.SteadySender;
 import io.reprise.broker.ra.fake.TwoNodes;
-import io.reprise.broker.ra.jms.ConnectionSettings;
-import io.reprise.broker.ra.jms.RepriseConnectionFactory;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ForkJoinPool;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -105,8 +102,6 @@ class PollOnOtherNodeTest {
     }
 
     private JMSContext local() {
-        return nodes.closedLater(new RepriseConnectionFactory(
-                        nodes.node(1)::broker, "default", ConnectionSettings.DEFAULTS, ForkJoinPool.commonPool())
-                .createContext());
+        return nodes.closedLater(nodes.local(1).createContext());
     }
 }

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.fixture.PollClock;
 import io.reprise.broker.engine.fixture.SteadySender;
 import io.reprise.broker.ra.fake.TwoNodes;
-import io.reprise.broker.ra.jms.ConnectionSettings;
-import io.reprise.broker.ra.jms.RepriseConnectionFactory;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSConsumer;
@@ -15,7 +13,6 @@ import jakarta.jms.Message;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.ForkJoinPool;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -121,9 +118,7 @@ class RoundRobinPollTest {
         return switch (client) {
             case "amqp", "amqp connections" -> nodes.amqp(node, "");
             case "core", "core connections" -> nodes.core(node, "");
-            default ->
-                new RepriseConnectionFactory(
-                        nodes.node(node)::broker, "default", ConnectionSettings.DEFAULTS, ForkJoinPool.commonPool());
+            default -> nodes.local(node);
         };
     }
 }

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.cluster.SendBarrier;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.engine.cluster.management.RoutedManagement;
 import io.reprise.broker.engine.configuration.EngineSettings;
+import io.reprise.broker.engine.configuration.PollWait;
 import io.reprise.broker.engine.deliver.Poller;
 import io.reprise.broker.engine.deliver.ReturnedSend;
 import io.reprise.broker.engine.deliver.ReturnedSends;
@@ -66,7 +67,7 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     AdmittedSends(Link link, EngineSettings settings) {
         this.link = link;
         this.settings = settings;
-        this.sends = new ReturnedSends<>(settings.pollsAlwaysWait());
+        this.sends = new ReturnedSends<>(settings.pollWait());
     }
 
     /** Call it when the owner has admitted a send, before the sender is answered. Does not block. */
@@ -90,7 +91,9 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     @Override
     public List<? extends ReturnedSend> unseen(
             long startNanos, @Nullable String latestMessageId, Predicate<ReturnedSend> wanted) {
-        return sends.before(startNanos, isUnseen(startNanos, latestMessageId).and(wanted));
+        return sends.concernReceives()
+                ? sends.before(startNanos, isUnseen(startNanos, latestMessageId).and(wanted))
+                : List.of();
     }
 
     @Override
@@ -120,7 +123,9 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     @Override
     public synchronized Duration waitAtOwner() {
         Duration limit = settings.sendWait();
-        return latestAdmittedNanos != null && System.nanoTime() - latestAdmittedNanos < limit.toNanos()
+        return settings.pollWait() != PollWait.NEVER
+                        && latestAdmittedNanos != null
+                        && System.nanoTime() - latestAdmittedNanos < limit.toNanos()
                 ? limit
                 : Duration.ZERO;
     }
