@@ -45,8 +45,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -278,30 +280,33 @@ class PollBesideSenderTest {
         });
     }
 
-    /** No queue gets a second message while its first is on its way to the disk. */
     @Test
     void aLoopOverManyQueuesEndsWithAnEmptyRoundBesideASteadySender() {
-        Consumer<Broker> test = api -> {
-            List<String> names = IntStream.range(0, 16).mapToObj(i -> "q" + i).toList();
-            names.forEach(name -> administration(api).createEndpoint(QUEUE, name, queue(), TestVpn.filters(name)));
-            List<DeliverySession> sessions = names.stream()
-                    .map(name -> new BindRequest(
-                            QUEUE, name, "test", "", Prefetch.INHERIT, RedeliveryOverride.NONE, List.of(), "session"))
-                    .map(request -> vpn(api).bind(request).openSession())
-                    .toList();
-
-            whileSending(
-                    api,
-                    index -> message(names.get(index % names.size())),
-                    index -> {},
-                    () -> count(() -> sessions.stream()
-                            .map(DeliverySession::receiveNow)
-                            .filter(Objects::nonNull)
-                            .reduce((first, second) -> second)
-                            .orElse(null)));
-        };
+        Consumer<Broker> test = api -> pollManyQueuesUntilARoundIsEmpty(api, name -> {
+            BindRequest request = new BindRequest(
+                    QUEUE, name, "test", "", Prefetch.INHERIT, RedeliveryOverride.NONE, List.of(), "session");
+            return vpn(api).bind(request).openSession()::receiveNow;
+        });
         onOneServer(test);
         onOtherNode(test);
+    }
+
+    /** No queue gets a second message while its first is on its way to the disk. */
+    private static void pollManyQueuesUntilARoundIsEmpty(
+            Broker api, Function<String, Supplier<@Nullable Delivery>> pollOf) {
+        List<String> names = IntStream.range(0, 16).mapToObj(i -> "q" + i).toList();
+        names.forEach(name -> administration(api).createEndpoint(QUEUE, name, queue(), TestVpn.filters(name)));
+        List<Supplier<@Nullable Delivery>> polls = names.stream().map(pollOf).toList();
+
+        whileSending(
+                api,
+                index -> message(names.get(index % names.size())),
+                index -> {},
+                () -> count(() -> polls.stream()
+                        .map(Supplier::get)
+                        .filter(Objects::nonNull)
+                        .reduce((first, second) -> second)
+                        .orElse(null)));
     }
 
     /** Their waits overlap each other's sends for longer than a poller's budget. */
@@ -353,20 +358,7 @@ class PollBesideSenderTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aLoopOverManyQueuesEndsAlthoughEachPollHasItsOwnConsumer(boolean timed) {
-        Consumer<Broker> test = api -> {
-            List<String> names = IntStream.range(0, 16).mapToObj(i -> "q" + i).toList();
-            names.forEach(name -> administration(api).createEndpoint(QUEUE, name, queue(), TestVpn.filters(name)));
-
-            whileSending(
-                    api,
-                    index -> message(names.get(index % names.size())),
-                    index -> {},
-                    () -> count(() -> names.stream()
-                            .map(name -> pollOnce(api, name, timed))
-                            .filter(Objects::nonNull)
-                            .reduce((first, second) -> second)
-                            .orElse(null)));
-        };
+        Consumer<Broker> test = api -> pollManyQueuesUntilARoundIsEmpty(api, name -> () -> pollOnce(api, name, timed));
         onOneServer(test);
         onOtherNode(test);
     }

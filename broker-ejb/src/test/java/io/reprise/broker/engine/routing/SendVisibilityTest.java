@@ -49,6 +49,7 @@ import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.Statistic;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -370,17 +371,8 @@ class SendVisibilityTest {
             administration(api).createEndpoint(EndpointKind.TOPIC_ENDPOINT, "control", selective, TOPIC);
             DeliverySession session = vpn(api).bind(new BindRequest(EndpointKind.TOPIC_ENDPOINT, "control", "test"))
                     .openSession();
-            CountDownLatch written = new CountDownLatch(1);
-            store.onAppend(entry -> Latches.await(written));
-            try {
-                send(api, 1, message());
 
-                assertThat(CompletableFuture.supplyAsync(() -> session.receiveNow() == null))
-                        .succeedsWithin(TestVpn.SOON.dividedBy(2))
-                        .isEqualTo(true);
-            } finally {
-                written.countDown();
-            }
+            assertNullWithoutAWait(store, session, () -> send(api, 1, message()));
         });
     }
 
@@ -388,23 +380,10 @@ class SendVisibilityTest {
     void aPollDoesNotWaitForItsOwnDelayedMessage() {
         BiConsumer<Broker, InMemoryVpnStore> test = (api, store) -> {
             DeliverySession session = consume(api);
-            CountDownLatch written = new CountDownLatch(1);
-            store.onAppend(entry -> Latches.await(written));
-            try {
-                assertThat(CompletableFuture.supplyAsync(() -> {
-                            send(
-                                    api,
-                                    1,
-                                    message()
-                                            .deliveryTimeMillis(
-                                                    Instant.now().plus(NO_LIMIT).toEpochMilli()));
-                            return session.receiveNow() == null;
-                        }))
-                        .succeedsWithin(TestVpn.SOON.dividedBy(2))
-                        .isEqualTo(true);
-            } finally {
-                written.countDown();
-            }
+            MessageBuilder delayed =
+                    message().deliveryTimeMillis(Instant.now().plus(NO_LIMIT).toEpochMilli());
+
+            assertNullWithoutAWait(store, session, () -> send(api, 1, delayed));
         };
         onOneServer(test);
         onOtherNode(test);
@@ -417,21 +396,27 @@ class SendVisibilityTest {
             BindRequest request = new BindRequest(QUEUE, "exclusive", "test");
             assertThat(vpn(api).bind(request).isActive()).isTrue();
             DeliverySession standby = vpn(api).bind(request).openSession();
-            CountDownLatch written = new CountDownLatch(1);
-            store.onAppend(entry -> Latches.await(written));
-            try {
-                assertThat(CompletableFuture.supplyAsync(() -> {
-                            send(api, 1, message("other"));
-                            return standby.receiveNow() == null;
-                        }))
-                        .succeedsWithin(TestVpn.SOON.dividedBy(2))
-                        .isEqualTo(true);
-            } finally {
-                written.countDown();
-            }
+
+            assertNullWithoutAWait(store, standby, () -> send(api, 1, message("other")));
         };
         onOneServer(test);
         onOtherNode(test);
+    }
+
+    /** One thread sends and then polls, while the disk hangs. */
+    private static void assertNullWithoutAWait(InMemoryVpnStore store, DeliverySession session, Runnable send) {
+        CountDownLatch written = new CountDownLatch(1);
+        store.onAppend(entry -> Latches.await(written));
+        try {
+            assertThat(CompletableFuture.supplyAsync(() -> {
+                        send.run();
+                        return session.receiveNow() == null;
+                    }))
+                    .succeedsWithin(TestVpn.SOON.dividedBy(2))
+                    .isEqualTo(true);
+        } finally {
+            written.countDown();
+        }
     }
 
     /** A node that does not own the VPN must not keep the headers of all its sends until somebody reads. */
