@@ -20,6 +20,7 @@ import static io.reprise.broker.engine.routing.SlowDisk.vpn;
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.configuration.PollWait;
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.Latches;
@@ -104,6 +105,10 @@ class SendVisibilityTest {
     }
 
     static Stream<Reader> readers() {
+        return Stream.concat(receives(), otherReaders());
+    }
+
+    private static Stream<Reader> receives() {
         return Stream.of(
                 new Reader("poll", api -> count(consume(api)::receiveNow)),
                 new Reader("poll with a selector", api -> count(consume(api, "JMSPriority = 4")::receiveNow)),
@@ -114,7 +119,11 @@ class SendVisibilityTest {
                 new Reader("short receive", api -> {
                     DeliverySession session = consume(api);
                     return count(() -> session.receive(Duration.ofNanos(1)));
-                }),
+                }));
+    }
+
+    static Stream<Reader> otherReaders() {
+        return Stream.of(
                 new Reader("browser", api -> count(vpn(api).browse(QUEUE, "q", "")::next)),
                 new Reader("list of messages", api -> messages(api).after(0, 10).size()),
                 new Reader("count of messages", api -> messages(api).count()),
@@ -210,6 +219,18 @@ class SendVisibilityTest {
 
             assertThat(reader.count().applyAsLong(api)).isEqualTo(SENT);
         });
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("otherReaders")
+    void isSeenAlthoughReceivesNeverWait(Reader reader) {
+        BiConsumer<Broker, InMemoryVpnStore> test = (api, store) -> {
+            send(api, SENT, message());
+
+            assertThat(reader.count().applyAsLong(api)).isEqualTo(SENT);
+        };
+        onOneServer(PollWait.NEVER, test);
+        onOtherNode(PollWait.NEVER, test);
     }
 
     @ParameterizedTest(name = "{0}")
