@@ -90,7 +90,8 @@ public final class ReturnedSends<S extends ReturnedSend> {
             return true;
         }
         boolean isOfConnection = earlier.stream().anyMatch(send -> send.isOfConnection(poller));
-        PollBudgets<S>.Wait wait = budgets.polled(poller, loop, wanted, isOfConnection);
+        boolean isOptional = loop.isWorker(startNanos) && isSingle(earlier, startNanos);
+        PollBudgets<S>.Wait wait = budgets.polled(poller, loop, wanted, isOfConnection, isOptional);
         if (earlier.isEmpty() || !wait.isAllowed()) {
             return true;
         }
@@ -106,6 +107,12 @@ public final class ReturnedSends<S extends ReturnedSend> {
         }
         wait.end(sends.stream().filter(isLater).limit(MAX_SENT_MEANWHILE).toList());
         return !goesOn;
+    }
+
+    /** Whether these are one send, after which its sender had made no other. Release 1.4 showed the others, because each send waited for the one before. */
+    private boolean isSingle(List<S> earlier, long startNanos) {
+        return earlier.size() == 1
+                && before(startNanos, earlier.get(0)::precedesFromItsSender).isEmpty();
     }
 
     /** Waits for the earlier sends and a little longer, unless a further one is known or expected. */

@@ -9,6 +9,7 @@ import static io.reprise.broker.engine.routing.SlowDisk.message;
 import static io.reprise.broker.engine.routing.SlowDisk.onOneServer;
 import static io.reprise.broker.engine.routing.SlowDisk.onOtherNode;
 import static io.reprise.broker.engine.routing.SlowDisk.poll;
+import static io.reprise.broker.engine.routing.SlowDisk.pollOnce;
 import static io.reprise.broker.engine.routing.SlowDisk.queue;
 import static io.reprise.broker.engine.routing.SlowDisk.selecting;
 import static io.reprise.broker.engine.routing.SlowDisk.send;
@@ -265,21 +266,6 @@ class PollBesideSenderTest {
         }
     }
 
-    /** A worker that checks for messages between its steps. No send overlaps a wait, because the sender waits for each message to be received. */
-    @Test
-    void aConsumerThatKeepsPollingInVainDoesNotWaitForEverySend() {
-        onOneServer(api -> {
-            DeliverySession session = consume(api);
-            int waits = 0;
-            do {
-                assertThat(Stream.generate(session::receiveNow).limit(8)).containsOnlyNulls();
-                CompletableFuture.runAsync(() -> send(api, 1, message())).join();
-            } while (session.receiveNow() != null && ++waits < 200);
-
-            assertThat(waits).isBetween(1, 199);
-        });
-    }
-
     @Test
     void aLoopOverManyQueuesEndsWithAnEmptyRoundBesideASteadySender() {
         Consumer<Broker> test = api -> pollManyQueuesUntilARoundIsEmpty(api, name -> {
@@ -396,17 +382,6 @@ class PollBesideSenderTest {
         Consumer<Broker> test = api -> whileSending(api, message(), () -> count(() -> pollOnce(api, "q", timed)));
         onOneServer(test);
         onOtherNode(test);
-    }
-
-    private static @Nullable Delivery pollOnce(Broker api, String queue, boolean timed) {
-        try (Flow flow = vpn(api).bind(new BindRequest(QUEUE, queue, "test"));
-                DeliverySession session = flow.openSession()) {
-            Delivery next = poll(session, timed);
-            if (next != null) {
-                vpn(api).submit(WorkUnit.acknowledging(next));
-            }
-            return next;
-        }
     }
 
     @ParameterizedTest

@@ -12,6 +12,7 @@ import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Prefetch;
@@ -48,6 +49,17 @@ final class SlowDisk {
 
     static @Nullable Delivery poll(DeliverySession session, boolean timed) {
         return timed ? session.receive(Duration.ofNanos(1)) : session.receiveNow();
+    }
+
+    static @Nullable Delivery pollOnce(Broker api, String queue, boolean timed) {
+        try (Flow flow = vpn(api).bind(new BindRequest(QUEUE, queue, "test"));
+                DeliverySession session = flow.openSession()) {
+            Delivery next = poll(session, timed);
+            if (next != null) {
+                vpn(api).submit(WorkUnit.acknowledging(next));
+            }
+            return next;
+        }
     }
 
     static void storeBacklog(Broker api, int messages) {

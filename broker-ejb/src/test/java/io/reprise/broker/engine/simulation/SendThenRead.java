@@ -1,7 +1,9 @@
 package io.reprise.broker.engine.simulation;
 
+import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.SteadySender;
 import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
@@ -15,9 +17,11 @@ import io.reprise.broker.model.vpn.MessageVpn;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -34,12 +38,16 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
 
     private static final int QUEUES_IN_A_ROUND = 12;
 
+    private static final int IDLE_POLLS = 8;
+    private static final int MAX_WORKER_WAITS = 500;
+
     enum Reader {
         POLL,
         SHORT_RECEIVE,
         POLL_BESIDE_SENDER,
         BATCHES_BESIDE_SENDER,
         ROUNDS_BESIDE_SENDER,
+        WORKER_BESIDE_SENDER,
         BROWSER,
         STATISTICS,
         PURGE
@@ -78,6 +86,7 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
             case POLL_BESIDE_SENDER -> pollBesideSender(vpn, queue, message, false);
             case BATCHES_BESIDE_SENDER -> pollBesideSender(vpn, queue, message, true);
             case ROUNDS_BESIDE_SENDER -> pollInRounds(vpn, queue);
+            case WORKER_BESIDE_SENDER -> pollBetweenSteps(vpn, queue, message);
             case BROWSER -> count(vpn.browse(EndpointKind.QUEUE, queue, "")::next);
             case STATISTICS ->
                 vpn.endpoints().endpointStatistics(EndpointKind.QUEUE, queue).totalMsgCount();
@@ -154,6 +163,35 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
         others.forEach(TemporaryEndpoint::close);
         Violation.check(hasEnded, "end of a loop of polls", "it went on for %d sends", STEADY_SENDS);
         return seen.get();
+    }
+
+    /** A worker must not wait for every single send of another thread, and must then still see several sends in a row. It acknowledges each message. */
+    private long pollBetweenSteps(MessageVpn vpn, String queue, Message message) {
+        try (Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, queue, "reader"));
+                DeliverySession session = flow.openSession()) {
+            long seen = count(session::takeNow);
+            int waits = 0;
+            do {
+                // It is idle more than once, because a stall of the machine counts as a pause.
+                IntStream.range(0, waits % 50 == 0 ? IDLE_POLLS : 0).forEach(step -> session.takeNow());
+                Violation.check(waits++ < MAX_WORKER_WAITS, "work between polls", "each poll waited for its send");
+                sendOnOtherThread(vpn, message, 1);
+            } while (session.takeNow() != null);
+            InMemoryCluster.soon().until(() -> session.takeNow() != null);
+
+            sendOnOtherThread(vpn, message, 2);
+            Delivery first = session.takeNow();
+            if (first != null) {
+                vpn.commit(WorkUnit.acknowledging(first)).orThrow();
+            }
+            return seen - (first == null || session.takeNow() == null ? 1 : 0);
+        }
+    }
+
+    private static void sendOnOtherThread(MessageVpn vpn, Message message, int times) {
+        CompletableFuture.runAsync(() -> IntStream.range(0, times)
+                        .forEach(i -> vpn.commit(WorkUnit.sending(message)).orThrow()))
+                .join();
     }
 
     private static Message messageTo(String queue) {

@@ -59,6 +59,8 @@ public final class PollLoop {
 
     private long servedInSession;
     private long nullsInARow;
+    private boolean hasPolledInVain;
+    private long latestStartNanos;
     private @Nullable String latestMessageId;
 
     /** When the consumer last got a message or began to wait for one that was sent. */
@@ -144,6 +146,11 @@ public final class PollLoop {
 
     /** Records the result of a take, and returns it. {@code startNanos} is the start of its receive. */
     public <D extends Delivery> @Nullable D took(long startNanos, @Nullable D taken) {
+        if (hasPaused(startNanos)) {
+            hasPolledInVain = false;
+            nullsInARow = 0;
+        }
+        latestStartNanos = startNanos;
         if (taken != null) {
             beginUnlessRunning(startNanos);
             countServed(startNanos);
@@ -151,6 +158,7 @@ public final class PollLoop {
             servedStartNanos = startNanos;
         } else if (startNanos != servedStartNanos) {
             nullsInARow++;
+            hasPolledInVain |= pollsInVain();
             end();
             // To fetch the message that a look has left is not to be behind.
             awaitedSends = startNanos == lookStartNanos ? 1 : 0;
@@ -176,6 +184,15 @@ public final class PollLoop {
     /** Whether the consumer has gone on polling although it gets nothing. */
     public boolean pollsInVain() {
         return nullsInARow >= NULLS_IN_VAIN;
+    }
+
+    /** Whether the consumer has {@linkplain #pollsInVain polled in vain}, and has not paused since. It probably has other work between its polls. */
+    public boolean isWorker(long startNanos) {
+        return hasPolledInVain && !hasPaused(startNanos);
+    }
+
+    private boolean hasPaused(long startNanos) {
+        return startNanos - latestStartNanos > MAX_PAUSE_NANOS;
     }
 
     private void countServed(long startNanos) {
@@ -217,6 +234,6 @@ public final class PollLoop {
             end();
         }
         servedInSession = 0;
-        return isRunning || hasSeenSlowSender;
+        return isRunning || hasSeenSlowSender || hasPolledInVain || nullsInARow > 0;
     }
 }

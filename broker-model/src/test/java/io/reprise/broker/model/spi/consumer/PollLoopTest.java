@@ -185,7 +185,7 @@ class PollLoopTest {
     }
 
     @Test
-    void outlivesOnlyASessionThatHasReceivedOnce() {
+    void outlivesOnlyASessionThatHasReceivedOnceOrHasJustGotNothing() {
         looksIn(1, 5 * MILLISECOND, MILLISECOND);
         assertThat(loop.outlivesSession()).isTrue();
 
@@ -194,7 +194,33 @@ class PollLoopTest {
 
         looksIn(1, 5 * MILLISECOND, MILLISECOND);
         loop.took(++nowNanos, null);
-        assertThat(loop.outlivesSession()).isFalse();
+        assertThat(loop.outlivesSession()).isTrue();
+        assertThat(looksIn(4, 5 * MILLISECOND, MILLISECOND)).as("a new loop").containsExactly(2, 3);
+    }
+
+    @Test
+    void isAWorkerFromItsEighthNullInARowUntilItPauses() {
+        IntStream.range(0, 7).forEach(i -> loop.took(++nowNanos, null));
+        assertThat(loop.isWorker(nowNanos)).isFalse();
+
+        loop.took(++nowNanos, null);
+        looksIn(3, 900 * MILLISECOND, MILLISECOND);
+        assertThat(loop.isWorker(nowNanos)).isTrue();
+
+        nowNanos += 1_001 * MILLISECOND;
+        assertThat(loop.isWorker(nowNanos)).isFalse();
+        loop.took(nowNanos, MESSAGE);
+        assertThat(loop.isWorker(nowNanos)).isFalse();
+    }
+
+    @Test
+    void aPauseBeginsTheCountOfNullsAnew() {
+        IntStream.range(0, 8).forEach(i -> loop.took(++nowNanos, null));
+
+        nowNanos += 1_001 * MILLISECOND;
+        loop.took(nowNanos, null);
+
+        assertThat(loop.isWorker(nowNanos)).isFalse();
     }
 
     /** A whole loop: it gets stored messages, and then finds sends on their way. */
