@@ -1,7 +1,10 @@
 package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.configuration.PollWait;
+import io.reprise.broker.model.logging.RepeatedFailures;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.consumer.PollLoop;
+import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.work.Uninterruptibly;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +20,8 @@ import java.util.function.Predicate;
  * sends that they add. Thread-safe.
  */
 public final class ReturnedSends<S extends ReturnedSend> {
+    private static final System.Logger LOG = SafeLogger.of(ReturnedSends.class);
+
     /** How many of the sends during a wait its budgets consider. */
     private static final int MAX_SENT_MEANWHILE = 256;
 
@@ -85,6 +90,9 @@ public final class ReturnedSends<S extends ReturnedSend> {
             return true;
         }
         List<S> earlier = before(startNanos, wanted);
+        if (pollWait == PollWait.LIMITED && !earlier.isEmpty() && loop.becomesEndless()) {
+            reportEndlessLoop(earlier.get(0).message().topic());
+        }
         if (pollWait == PollWait.ALWAYS || earlier.stream().anyMatch(send -> send.isOfThread(poller))) {
             earlier.forEach(S::await);
             return true;
@@ -107,6 +115,16 @@ public final class ReturnedSends<S extends ReturnedSend> {
         }
         wait.end(sends.stream().filter(isLater).limit(MAX_SENT_MEANWHILE).toList());
         return !goesOn;
+    }
+
+    /** A program that sends and receives in turn looks the same as one that hangs, so the loop is not ended. */
+    private static void reportEndlessLoop(TopicName topic) {
+        LOG.log(
+                RepeatedFailures.level(System.Logger.Level.WARNING, "endless loop of polls"),
+                "A consumer's polls keep finding a non-persistent message that was just sent to "
+                        + (topic.isQueueTopic() ? "queue '" + topic.queueName() : "topic '" + topic.text())
+                        + "'. If it sends messages back and polls until it gets null, it will not end. "
+                        + "With reprise.engine.pollWait=never, a poll returns only what is on disk.");
     }
 
     /** Whether these are one send, after which its sender had made no other. Release 1.4 showed the others, because each send waited for the one before. */

@@ -24,6 +24,8 @@ public final class PollLoop {
     /** More than a test makes that checks for an empty queue before and after each of its steps. */
     private static final int NULLS_IN_VAIN = 8;
 
+    private static final int WAITS_TO_SEEM_ENDLESS = 1_000;
+
     /** A longer pause of the consumer begins a new loop, and no look lasts longer. */
     private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -35,6 +37,9 @@ public final class PollLoop {
     private long loopStartNanos;
     private long waits;
     private long lateWaitsInARow;
+
+    /** Unlike {@link #waits}, this includes those for the consumer's own sends. */
+    private long allWaits;
 
     /** The messages that the consumer has got since its latest counted wait, null or pause, and the sends that it has waited for meanwhile. */
     private long served;
@@ -99,6 +104,11 @@ public final class PollLoop {
             busyIntervalNanos = 0;
         }
         return looks;
+    }
+
+    /** Counts a receive that has found nothing while a send was on its way. Returns true once in a loop that goes on and on like that. */
+    public boolean becomesEndless() {
+        return isRunning && ++allWaits == WAITS_TO_SEEM_ENDLESS;
     }
 
     /** A sender that is much slower than the disk keeps a loop going only if the consumer is busy until just after each send. */
@@ -209,6 +219,7 @@ public final class PollLoop {
             isRunning = true;
             loopStartNanos = startNanos;
             waits = 0;
+            allWaits = 0;
             lateWaitsInARow = 0;
             busyIntervalNanos = 0;
         }
