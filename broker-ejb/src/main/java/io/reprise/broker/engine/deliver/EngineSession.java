@@ -266,7 +266,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
 
     /** Only an application in this server polls on a thread of its own. */
     Poller poller() {
-        Object source = flow.scan() == null ? dispatch : pollLoop();
+        Object source = flow.scan() == null ? dispatch : List.of(dispatch, flow.selector());
         EngineConnection remote = connection;
         if (remote != null) {
             return new Poller(

@@ -62,7 +62,7 @@ final class PollBudgets<S> {
                 .toList();
         joined.forEach(group -> group.add(consumer, poll));
         sweepLater();
-        return new Wait(isOptional && !isOwnSend, consumer.pollsInVain() && !isOwnSend, joined, poll.nanos);
+        return new Wait(isOptional && !isOwnSend, joined, poll.nanos);
     }
 
     private void sweepLater() {
@@ -78,16 +78,14 @@ final class PollBudgets<S> {
     /** The wait of one poll. */
     final class Wait {
         private final boolean isOptional;
-        private final boolean pollsInVain;
 
         /** The source's group comes first. */
         private final List<Group> joined;
 
         private final long startNanos;
 
-        private Wait(boolean isOptional, boolean pollsInVain, List<Group> joined, long startNanos) {
+        private Wait(boolean isOptional, List<Group> joined, long startNanos) {
             this.isOptional = isOptional;
-            this.pollsInVain = pollsInVain;
             this.joined = joined;
             this.startNanos = startNanos;
         }
@@ -98,17 +96,16 @@ final class PollBudgets<S> {
         }
 
         /**
-         * Call it once the poll has waited. A consumer that keeps polling in vain pays for each wait, since it has other work to do between its polls.
+         * Call it once the poll has waited.
          *
          * @param sentMeanwhile the sends that were made during the wait, or the first of them
          */
         void end(List<S> sentMeanwhile) {
-            Group source = joined.get(0);
             if (isOptional) {
-                source.optionalWaits.charge(startNanos);
+                joined.get(0).optionalWaits.charge(startNanos);
             }
             for (Group group : joined) {
-                if ((pollsInVain && !isOptional && group.equals(source)) || group.wantsAny(sentMeanwhile)) {
+                if (group.wantsAny(sentMeanwhile)) {
                     group.budget.charge(startNanos);
                 }
             }

@@ -29,12 +29,6 @@ public abstract class ReturnedSend {
         return thread.getId() == senderThreadId;
     }
 
-    /** The client's name counts too, because the owner does not know another node's threads. */
-    final boolean precedesFromItsSender(ReturnedSend other) {
-        return (other.senderThreadId == senderThreadId || other.clientName.equals(clientName))
-                && other.nanos - nanos > 0;
-    }
-
     final boolean isOfThread(Poller poller) {
         return poller.client() instanceof Thread thread && isOf(thread);
     }

@@ -90,7 +90,7 @@ public final class ReturnedSends<S extends ReturnedSend> {
             return true;
         }
         List<S> earlier = before(startNanos, wanted);
-        if (pollWait == PollWait.LIMITED && !earlier.isEmpty() && loop.becomesEndless()) {
+        if (pollWait == PollWait.LIMITED && !earlier.isEmpty() && loop.seemsEndless()) {
             reportEndlessLoop(earlier.get(0).message().topic());
         }
         if (pollWait == PollWait.ALWAYS || earlier.stream().anyMatch(send -> send.isOfThread(poller))) {
@@ -98,7 +98,7 @@ public final class ReturnedSends<S extends ReturnedSend> {
             return true;
         }
         boolean isOfConnection = earlier.stream().anyMatch(send -> send.isOfConnection(poller));
-        boolean isOptional = loop.isWorker(startNanos) && isSingle(earlier, startNanos);
+        boolean isOptional = loop.isWorker(startNanos) && earlier.size() == 1 && isLatest(earlier.get(0), startNanos);
         PollBudgets<S>.Wait wait = budgets.polled(poller, loop, wanted, isOfConnection, isOptional);
         if (earlier.isEmpty() || !wait.isAllowed()) {
             return true;
@@ -120,17 +120,16 @@ public final class ReturnedSends<S extends ReturnedSend> {
     /** A program that sends and receives in turn looks the same as one that hangs, so the loop is not ended. */
     private static void reportEndlessLoop(TopicName topic) {
         LOG.log(
-                RepeatedFailures.level(System.Logger.Level.WARNING, "endless loop of polls"),
+                RepeatedFailures.level(System.Logger.Level.INFO, "endless loop of polls"),
                 "A consumer's polls keep finding a non-persistent message that was just sent to "
                         + (topic.isQueueTopic() ? "queue '" + topic.queueName() : "topic '" + topic.text())
-                        + "'. If it sends messages back and polls until it gets null, it will not end. "
-                        + "With reprise.engine.pollWait=never, a poll returns only what is on disk.");
+                        + "'. That is normal if it sends and receives in turn. But a loop that sends messages back "
+                        + "and polls until it gets null will not end; see reprise.engine.pollWait.");
     }
 
-    /** Whether these are one send, after which its sender had made no other. Release 1.4 showed the others, because each send waited for the one before. */
-    private boolean isSingle(List<S> earlier, long startNanos) {
-        return earlier.size() == 1
-                && before(startNanos, earlier.get(0)::precedesFromItsSender).isEmpty();
+    /** Whether no other send has followed this one. In release 1.4, any other would have waited for its commit. */
+    private boolean isLatest(S send, long startNanos) {
+        return before(startNanos, other -> other.nanos() - send.nanos() > 0).isEmpty();
     }
 
     /** Waits for the earlier sends and a little longer, unless a further one is known or expected. */

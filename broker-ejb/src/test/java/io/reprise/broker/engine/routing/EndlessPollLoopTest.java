@@ -18,6 +18,7 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.vpn.Broker;
 import java.time.Duration;
 import java.util.function.BiConsumer;
+import java.util.logging.Level;
 import org.junit.jupiter.api.Test;
 
 /** A loop that sends each message back to the queue that it polls never gets null. The broker cannot tell it from a test's steps, so it reports it. */
@@ -25,17 +26,18 @@ class EndlessPollLoopTest {
     private static final Duration DISK = Duration.ofMillis(1);
 
     @Test
-    void isReported() {
+    void isReportedAgainAndAgain() {
         BiConsumer<Broker, InMemoryVpnStore> test = (api, store) -> {
             store.slowAppends(DISK);
             DeliverySession session = consume(api);
             try (LogLines log = new LogLines(ReturnedSends.class)) {
                 int rounds = 0;
-                while (log.count() == 0 && rounds++ < 10_000) {
+                while (log.count() < 2 && rounds++ < 10_000) {
                     sendAndReceive(api, session);
                 }
 
-                assertThat(rounds).isBetween(1_000, 10_000);
+                assertThat(rounds).isBetween(2_000, 10_000);
+                assertThat(log.levels()).isSubsetOf(Level.INFO, Level.FINE);
             }
         };
         onOneServer(test);

@@ -58,7 +58,7 @@ class PollingWorkerTest {
         onEachNode(api -> {
             DeliverySession session = worker(api);
 
-            for (int round = 0; round < 3; round++) {
+            for (int round = 0; round < ROUNDS; round++) {
                 pollInVain(session::receiveNow, IDLE_POLLS);
                 sendOnOtherThread(api, SENT);
 
@@ -69,17 +69,39 @@ class PollingWorkerTest {
 
     /** In release 1.4, the second send returned only when the first was on disk. */
     @Test
-    void stillSeesASendAfterWhichItsThreadHasSentElsewhere() {
+    void stillSeesASendThatAnyOtherHasFollowed() {
         onEachNode(api -> {
             DeliverySession session = worker(api);
 
-            CompletableFuture.runAsync(() -> {
-                        send(api, 1, message());
-                        send(api, 1, message("elsewhere"));
-                    })
+            sendOnOtherThread(api, 1);
+            CompletableFuture.runAsync(
+                            () -> vpn(api).named("audit")
+                                    .commit(WorkUnit.sending(
+                                            message("elsewhere").build()))
+                                    .orThrow(),
+                            task -> new Thread(task).start())
                     .join();
 
             assertThat(session.receiveNow()).isNotNull();
+        });
+    }
+
+    @Test
+    void leavesTheBudgetOfAConsumerWithAnotherSelectorAlone() {
+        onOneServer(api -> {
+            DeliverySession session = consume(api, "colour IS NULL");
+            CompletableFuture.runAsync(
+                            () -> assertThat(waitsUntilOneIsSkipped(api, session::receiveNow, 1))
+                                    .isLessThan(200),
+                            task -> new Thread(task).start())
+                    .join();
+            session.close();
+            DeliverySession next = consume(api, "colour = 'red'");
+
+            CompletableFuture.runAsync(() -> send(api, 1, message().property("colour", "red")))
+                    .join();
+
+            assertThat(next.receiveNow()).isNotNull();
         });
     }
 

@@ -106,9 +106,9 @@ public final class PollLoop {
         return looks;
     }
 
-    /** Counts a receive that has found nothing while a send was on its way. Returns true once in a loop that goes on and on like that. */
-    public boolean becomesEndless() {
-        return isRunning && ++allWaits == WAITS_TO_SEEM_ENDLESS;
+    /** Counts a receive that has found nothing while a send was on its way. Returns true at intervals while a loop goes on like that. */
+    public boolean seemsEndless() {
+        return isRunning && ++allWaits % WAITS_TO_SEEM_ENDLESS == 0;
     }
 
     /** A sender that is much slower than the disk keeps a loop going only if the consumer is busy until just after each send. */
@@ -167,8 +167,7 @@ public final class PollLoop {
             servedInSession += startNanos == servedStartNanos ? 0 : 1;
             servedStartNanos = startNanos;
         } else if (startNanos != servedStartNanos) {
-            nullsInARow++;
-            hasPolledInVain |= pollsInVain();
+            hasPolledInVain |= ++nullsInARow >= NULLS_IN_VAIN;
             end();
             // To fetch the message that a look has left is not to be behind.
             awaitedSends = startNanos == lookStartNanos ? 1 : 0;
@@ -191,12 +190,7 @@ public final class PollLoop {
         return latestMessageId;
     }
 
-    /** Whether the consumer has gone on polling although it gets nothing. */
-    public boolean pollsInVain() {
-        return nullsInARow >= NULLS_IN_VAIN;
-    }
-
-    /** Whether the consumer has {@linkplain #pollsInVain polled in vain}, and has not paused since. It probably has other work between its polls. */
+    /** Whether the consumer has gone on polling although it got nothing, and has not paused since. It probably has other work between its polls. */
     public boolean isWorker(long startNanos) {
         return hasPolledInVain && !hasPaused(startNanos);
     }
