@@ -7,7 +7,6 @@ import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.management.VpnAdministration;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -77,9 +76,7 @@ final class Operator {
     }
 
     private void trimLog() {
-        Instant before = Journal.CLOCK.instant().minusMillis(dice.below(1_000));
-        round.journal.note("operator", "trims the log before " + before);
-        vpn.run(administration -> administration.replayLog().trimOlderThan(before));
+        replays.trimLog(Journal.CLOCK.instant().minusMillis(dice.below(1_000)));
     }
 
     private void recreateQueue() {

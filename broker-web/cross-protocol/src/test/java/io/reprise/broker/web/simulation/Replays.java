@@ -8,6 +8,7 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.replay.ReplayStatus;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -77,6 +78,17 @@ final class Replays {
             vpn.broker().replay().cancel(vpn.administrator, Vpn.kind(endpoint), endpoint);
             return endpoint;
         });
+    }
+
+    /** A trim before a replay's first batch moves its start, which its dry run could not foresee [LOG.md L52]. */
+    void trimLog(Instant before) {
+        List<String> starting = unchecked.keySet().stream()
+                .filter(endpoint -> vpn.endpoint(endpoint).isPresent()
+                        && vpn.replayStatus(endpoint).state() == ReplayState.INITIALIZING)
+                .toList();
+        round.journal.note("operator", "trims the log before " + before + "; replays that are starting: " + starting);
+        starting.stream().map(unchecked::remove).forEach(prediction -> prediction.discardsLeft = Long.MAX_VALUE);
+        vpn.run(administration -> administration.replayLog().trimOlderThan(before));
     }
 
     private <T> T interrupting(String endpoint, Supplier<T> request) {
