@@ -47,7 +47,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Consumers on {@code node1}, while {@code node0} owns the VPN. A link is the connection between the two nodes. */
 class LinkedDeliveryTest {
-    private static final int TTL_MILLIS = 60_000;
+    /** Less than a minute, because a step of the clock by a minute or more can count as a jump, which the owner does not follow at once. */
+    private static final int TTL_MILLIS = 50_000;
+
     private volatile long skippedMillis;
     private final InMemoryCluster cluster =
             InMemoryCluster.start(2, settings -> settings, new InMemoryCluster.Environment() {
