@@ -2,6 +2,7 @@ package io.reprise.broker.engine.cluster;
 
 import io.reprise.broker.engine.deliver.Poller;
 import io.reprise.broker.engine.deliver.ReturnedSend;
+import io.reprise.broker.engine.deliver.SendBacks;
 import io.reprise.broker.model.spi.consumer.PollLoop;
 import java.time.Duration;
 import java.util.List;
@@ -32,4 +33,7 @@ public interface SendBarrier {
     Duration waitAtOwner();
 
     void awaitForStatistics(long startNanos);
+
+    /** For this node's threads, which the owner cannot tell apart. */
+    SendBacks sendBacks();
 }

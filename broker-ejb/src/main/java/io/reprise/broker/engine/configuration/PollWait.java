@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** Whether a receive waits for the non-persistent sends that have returned but are not stored yet [LOG.md L5]. */
 public enum PollWait {
-    /** Unless that would keep a loop of polls from ending beside a steady sender, or a worker from its other steps. */
+    /** Unless that would keep a loop of polls from ending, or a worker from its other steps. */
     LIMITED,
     ALWAYS,
     NEVER;

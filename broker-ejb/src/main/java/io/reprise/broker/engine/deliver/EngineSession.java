@@ -161,13 +161,14 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         if (beanCommit.isBean()) {
             return takeUntil(deadlineNanos, timedOut, () -> takeNow(timedOut));
         }
+        boolean isPoll = SendBacks.isPoll(timeout);
         if (!context().sends().concernReceives()) {
-            return pollLoop().took(startNanos, takeUntil(deadlineNanos, timedOut, () -> takeApplied(timedOut)));
+            return took(startNanos, isPoll, takeUntil(deadlineNanos, timedOut, () -> takeApplied(timedOut)));
         }
         TakeAfterSends receive = new TakeAfterSends(this, startNanos, () -> takeApplied(timedOut));
         Delivery taken = takeUntil(deadlineNanos, timedOut, receive::inOrder);
         boolean isOver = taken != null || Thread.currentThread().isInterrupted();
-        return pollLoop().took(startNanos, isOver ? taken : receive.afterWaiting(pollLoop()));
+        return took(startNanos, isPoll, isOver ? taken : receive.afterWaiting(pollLoop()));
     }
 
     private @Nullable Delivery takeUntil(
@@ -213,7 +214,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         OptionalLong start = Receive.startOf(timedOut);
         EngineDelivery taken = takeNow(start, timedOut);
         if (start.isPresent()) {
-            return pollLoop().took(start.getAsLong(), taken);
+            return took(start.getAsLong(), Receive.isPoll(timedOut), taken);
         }
         if (timedOut instanceof Answered) {
             pollLoop().answered();
@@ -222,7 +223,43 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         if (taken != null && loop != null) {
             loop.pushed();
         }
+        if (taken != null && connection != null) {
+            context()
+                    .sends()
+                    .sendBacks()
+                    .received(flow.client(), dispatch.config().name(), taken.message(), System.nanoTime(), false);
+        }
         return taken;
+    }
+
+    /** Records the result of a take for which a client waits, and returns it. */
+    private <D extends Delivery> @Nullable D took(long startNanos, boolean isPoll, @Nullable D taken) {
+        PollLoop loop = pollLoop();
+        loop.took(startNanos, taken);
+        if (connection != null || isOnClientThread()) {
+            SendBacks sendBacks = context().sends().sendBacks();
+            Object client = connection == null ? Thread.currentThread() : flow.client();
+            if (taken != null) {
+                sendBacks.received(client, dispatch.config().name(), taken.message(), startNanos, isPoll);
+            } else if (!loop.isRunning() && !mayHaveCrossedADelivery()) {
+                sendBacks.gotNull(client, dispatch.config().name());
+            }
+        }
+        return taken;
+    }
+
+    /** A remote client may have asked just before a pushed message reached it. It then gets that message instead of null. */
+    private boolean mayHaveCrossedADelivery() {
+        return connection != null
+                && dispatcher.presentedTo(this).stream()
+                        .anyMatch(delivery -> delivery.settlement() == EngineDelivery.Settlement.PRESENTED);
+    }
+
+    /** Only an application in this server polls on a thread of its own. */
+    private boolean isOnClientThread() {
+        return connection == null
+                && !beanCommit.isLinkedClient()
+                && !flow.request().overHttp();
     }
 
     private @Nullable EngineDelivery takeNow(OptionalLong start, BooleanSupplier timedOut) {
@@ -264,7 +301,6 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         return loop;
     }
 
-    /** Only an application in this server polls on a thread of its own. */
     Poller poller() {
         Object source = flow.scan() == null ? dispatch : List.of(dispatch, flow.selector());
         EngineConnection remote = connection;
@@ -272,7 +308,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
             return new Poller(
                     source, remote, Poller.REMOTE_CLIENTS, flow.client().name());
         }
-        if (!beanCommit.isLinkedClient() && !flow.request().overHttp()) {
+        if (isOnClientThread()) {
             return Poller.onCallingThread(source);
         }
         String clientSession = flow.request().clientSession();

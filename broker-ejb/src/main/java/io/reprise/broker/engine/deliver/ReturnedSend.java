@@ -7,13 +7,15 @@ public abstract class ReturnedSend {
     private final Message message;
     private final String clientName;
     private final long senderThreadId;
+    private final boolean isSentBack;
     private final long nanos = System.nanoTime();
 
     /** Create it before the send returns. The message needs no body. */
-    protected ReturnedSend(Message message, String clientName, long senderThreadId) {
+    protected ReturnedSend(Message message, String clientName, long senderThreadId, boolean isSentBack) {
         this.message = message;
         this.clientName = clientName;
         this.senderThreadId = senderThreadId;
+        this.isSentBack = isSentBack;
     }
 
     public final Message message() {
@@ -23,6 +25,11 @@ public abstract class ReturnedSend {
     /** Returns when this was created, in {@link System#nanoTime}. */
     public final long nanos() {
         return nanos;
+    }
+
+    /** See {@link SendBacks}. */
+    public final boolean isSentBack() {
+        return isSentBack;
     }
 
     public final boolean isOf(Thread thread) {

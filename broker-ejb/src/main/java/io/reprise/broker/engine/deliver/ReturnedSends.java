@@ -1,12 +1,11 @@
 package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.configuration.PollWait;
-import io.reprise.broker.model.logging.RepeatedFailures;
-import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.work.Uninterruptibly;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -20,8 +19,6 @@ import java.util.function.Predicate;
  * sends that they add. Thread-safe.
  */
 public final class ReturnedSends<S extends ReturnedSend> {
-    private static final System.Logger LOG = SafeLogger.of(ReturnedSends.class);
-
     /** How many of the sends during a wait its budgets consider. */
     private static final int MAX_SENT_MEANWHILE = 256;
 
@@ -80,6 +77,19 @@ public final class ReturnedSends<S extends ReturnedSend> {
         return found;
     }
 
+    /** Like {@link #before}, for a receive. It does not wait for what was {@linkplain SendBacks sent back}, unless that began a burst of sends. */
+    public List<S> awaitedBefore(long startNanos, Predicate<S> filter) {
+        List<S> found = before(startNanos, filter);
+        if (found.stream().anyMatch(ReturnedSend::isSentBack)) {
+            Map<TopicName, Long> latest = new HashMap<>();
+            before(startNanos, send -> !send.isSentBack())
+                    .forEach(send -> latest.put(send.message().topic(), send.nanos()));
+            found.removeIf(send ->
+                    send.isSentBack() && latest.getOrDefault(send.message().topic(), send.nanos()) - send.nanos() <= 0);
+        }
+        return found;
+    }
+
     /**
      * Waits before a receive that has found nothing looks again. Returns false if the receive must end its loop instead.
      *
@@ -89,10 +99,7 @@ public final class ReturnedSends<S extends ReturnedSend> {
         if (!concernReceives()) {
             return true;
         }
-        List<S> earlier = before(startNanos, wanted);
-        if (pollWait == PollWait.LIMITED && !earlier.isEmpty() && loop.seemsEndless()) {
-            reportEndlessLoop(earlier.get(0).message().topic());
-        }
+        List<S> earlier = awaitedBefore(startNanos, wanted);
         if (pollWait == PollWait.ALWAYS || earlier.stream().anyMatch(send -> send.isOfThread(poller))) {
             earlier.forEach(S::await);
             return true;
@@ -117,19 +124,9 @@ public final class ReturnedSends<S extends ReturnedSend> {
         return !goesOn;
     }
 
-    /** A program that sends and receives in turn looks the same as one that hangs, so the loop is not ended. */
-    private static void reportEndlessLoop(TopicName topic) {
-        LOG.log(
-                RepeatedFailures.level(System.Logger.Level.INFO, "endless loop of polls"),
-                "A consumer's polls keep finding a non-persistent message that was just sent to "
-                        + (topic.isQueueTopic() ? "queue '" + topic.queueName() : "topic '" + topic.text())
-                        + "'. That is normal if it sends and receives in turn. But a loop that sends messages back "
-                        + "and polls until it gets null will not end; see reprise.engine.pollWait.");
-    }
-
     /** Whether no other send has followed this one. In release 1.4, any other would have waited for its commit. */
     private boolean isLatest(S send, long startNanos) {
-        return before(startNanos, other -> other.nanos() - send.nanos() > 0).isEmpty();
+        return sends.stream().noneMatch(other -> other.nanos() - send.nanos() > 0 && other.nanos() - startNanos <= 0);
     }
 
     /** Waits for the earlier sends and a little longer, unless a further one is known or expected. */

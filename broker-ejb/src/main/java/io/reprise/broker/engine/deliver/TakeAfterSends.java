@@ -52,7 +52,7 @@ record TakeAfterSends(EngineSession session, long startNanos, Supplier<@Nullable
         if (session.isEnded()) {
             return null;
         }
-        session.context().sends().await(startNanos, wantedSends());
+        session.context().sends().beforeReceive(startNanos, wantedSends()).forEach(Send::await);
         return inOrder();
     }
 
@@ -73,7 +73,7 @@ record TakeAfterSends(EngineSession session, long startNanos, Supplier<@Nullable
 
     private List<Send> earlierSends() {
         long endpointId = session.dispatch().config().id();
-        return session.context().sends().before(startNanos, send -> send.goesTo(endpointId));
+        return session.context().sends().beforeReceive(startNanos, send -> send.goesTo(endpointId));
     }
 
     private boolean mayReorder(EndpointSettings settings) {

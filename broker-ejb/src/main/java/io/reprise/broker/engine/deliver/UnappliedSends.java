@@ -20,6 +20,7 @@ import java.util.function.Predicate;
  */
 public final class UnappliedSends {
     private final ReturnedSends<Send> sends;
+    private final SendBacks sendBacks;
     private final AtomicInteger prioritized = new AtomicInteger();
     private final long readWaitNanos;
     private final long statisticsWaitNanos;
@@ -28,6 +29,7 @@ public final class UnappliedSends {
     /** @param stalledNanos how long the current commit has been running; {@link Long#MAX_VALUE} if the database is known to be unavailable */
     public UnappliedSends(EngineSettings settings, LongSupplier stalledNanos) {
         this.sends = new ReturnedSends<>(settings.pollWait());
+        this.sendBacks = new SendBacks(settings.pollWait());
         this.readWaitNanos = settings.sendWait().toNanos();
         this.statisticsWaitNanos = settings.statisticsWait().toNanos();
         this.stalledNanos = stalledNanos;
@@ -39,8 +41,8 @@ public final class UnappliedSends {
         private volatile long[] endpointIds;
         private volatile long answeredNanos = nanos();
 
-        private Send(Message message, long[] endpointIds, String clientName) {
-            super(message, clientName, Thread.currentThread().getId());
+        private Send(Message message, long[] endpointIds, String clientName, boolean isSentBack) {
+            super(message, clientName, Thread.currentThread().getId(), isSentBack);
             this.endpointIds = endpointIds;
         }
 
@@ -88,13 +90,17 @@ public final class UnappliedSends {
     }
 
     /** Registers a send that is about to be queued, with the endpoints to which it is expected to go. */
-    public Send add(Message message, long[] endpointIds, String clientName) {
-        Send send = new Send(message, endpointIds, clientName);
+    public Send add(Message message, long[] endpointIds, String clientName, boolean isSentBack) {
+        Send send = new Send(message, endpointIds, clientName, isSentBack);
         if (message.priority() != Message.DEFAULT_PRIORITY) {
             prioritized.incrementAndGet();
         }
         sends.add(send);
         return send;
+    }
+
+    public SendBacks sendBacks() {
+        return sendBacks;
     }
 
     public boolean isEmpty() {
@@ -110,13 +116,13 @@ public final class UnappliedSends {
         return prioritized.get() > 0;
     }
 
-    /** Returns the matching sends that began before a moment, oldest first. */
-    List<Send> before(long startNanos, Predicate<Send> filter) {
-        return sends.before(startNanos, filter);
+    /** Returns the matching sends that began before a receive and that it may wait for, oldest first. */
+    List<Send> beforeReceive(long startNanos, Predicate<Send> filter) {
+        return sends.awaitedBefore(startNanos, filter);
     }
 
     /** Waits for the matching sends that began before a moment. */
-    void await(long startNanos, Predicate<Send> filter) {
+    private void await(long startNanos, Predicate<Send> filter) {
         await(startNanos, filter, readWaitNanos);
     }
 
@@ -145,6 +151,6 @@ public final class UnappliedSends {
 
     /** Goes on after a send that takes too long, because one that waits for room may be older than those that were answered. */
     private void await(long startNanos, Predicate<Send> filter, long limitNanos) {
-        before(startNanos, filter).forEach(send -> send.await(limitNanos));
+        sends.before(startNanos, filter).forEach(send -> send.await(limitNanos));
     }
 }

@@ -96,7 +96,8 @@ public final class Publishing {
                                 .add(
                                         work.messages().get(0).message(),
                                         claim.endpointIds(),
-                                        work.publisher().name())
+                                        work.publisher().name(),
+                                        unit.isUnawaited())
                         : null;
         UnitOperation operation = new UnitOperation(work, unit, send, onDecided, acceptor, core.timeoutMillis());
         OptionalLong version = claim.admissibleAtVersion();

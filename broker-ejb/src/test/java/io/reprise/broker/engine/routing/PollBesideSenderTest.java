@@ -392,11 +392,12 @@ class PollBesideSenderTest {
 
             whileSending(api, message(), () -> {
                 for (int i = 0; i < 20; i++) {
-                    send(api, 1, message().text("own"));
+                    String own = "own " + i;
+                    send(api, 1, message().text(own));
                     assertThat(Stream.generate(() -> poll(session, timed))
                                     .takeWhile(Objects::nonNull)
                                     .map(TestVpn::text)
-                                    .anyMatch("own"::equals))
+                                    .anyMatch(own::equals))
                             .as("round %d", i)
                             .isTrue();
                 }

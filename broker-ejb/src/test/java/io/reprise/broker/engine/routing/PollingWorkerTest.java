@@ -109,8 +109,9 @@ class PollingWorkerTest {
     void stillSeesItsOwnSend() {
         onEachNode(api -> {
             DeliverySession session = worker(api);
+            pollInVain(session::receiveNow, 1);
 
-            send(api, 1, message());
+            send(api, 1, message().text("own"));
 
             assertThat(session.receiveNow()).isNotNull();
         });

@@ -40,6 +40,7 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
 
     private static final int IDLE_POLLS = 8;
     private static final int MAX_WORKER_WAITS = 500;
+    private static final int MAX_SENT_BACK = 100;
 
     enum Reader {
         POLL,
@@ -48,6 +49,7 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
         BATCHES_BESIDE_SENDER,
         ROUNDS_BESIDE_SENDER,
         WORKER_BESIDE_SENDER,
+        POLL_AND_SEND_BACK,
         BROWSER,
         STATISTICS,
         PURGE
@@ -67,8 +69,8 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
         MessageVpn vpn = world.connect(node, false);
         try (TemporaryEndpoint queue = vpn.createTemporary(new TemporaryRequest.Queue())) {
             Message message = messageTo(queue.name());
-            boolean isBesideSender = reader.name().endsWith("BESIDE_SENDER");
-            world.deployment.store().slowAppends(isBesideSender ? SLOWER_DISK : SLOW_DISK);
+            boolean mustEnd = reader.name().endsWith("BESIDE_SENDER") || reader == Reader.POLL_AND_SEND_BACK;
+            world.deployment.store().slowAppends(mustEnd ? SLOWER_DISK : SLOW_DISK);
             for (int i = 0; i < messages; i++) {
                 vpn.commit(WorkUnit.sending(message)).orThrow();
             }
@@ -87,6 +89,7 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
             case BATCHES_BESIDE_SENDER -> pollBesideSender(vpn, queue, message, true);
             case ROUNDS_BESIDE_SENDER -> pollInRounds(vpn, queue);
             case WORKER_BESIDE_SENDER -> pollBetweenSteps(vpn, queue, message);
+            case POLL_AND_SEND_BACK -> pollAndSendBack(vpn, queue);
             case BROWSER -> count(vpn.browse(EndpointKind.QUEUE, queue, "")::next);
             case STATISTICS ->
                 vpn.endpoints().endpointStatistics(EndpointKind.QUEUE, queue).totalMsgCount();
@@ -185,6 +188,21 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
                 vpn.commit(WorkUnit.acknowledging(first)).orThrow();
             }
             return seen - (first == null || session.takeNow() == null ? 1 : 0);
+        }
+    }
+
+    /** After its own messages, the thread gets another's, which it keeps sending back. That loop must end. */
+    private static long pollAndSendBack(MessageVpn vpn, String queue) {
+        try (Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, queue, "reader"));
+                DeliverySession session = flow.openSession()) {
+            long seen = count(session::takeNow);
+            sendOnOtherThread(vpn, messageTo(queue).withBody(new byte[] {'x'}), 1);
+            int rounds = 0;
+            for (Delivery next = session.takeNow(); next != null; next = session.takeNow()) {
+                Violation.check(++rounds < MAX_SENT_BACK, "end of a loop of polls", "it got what it sent back");
+                vpn.commit(WorkUnit.sending(next.message())).orThrow();
+            }
+            return rounds > 0 ? seen : 0;
         }
     }
 

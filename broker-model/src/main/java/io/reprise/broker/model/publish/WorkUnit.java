@@ -60,7 +60,7 @@ public final class WorkUnit {
 
     /**
      * Declares that no client waits for this unit. If it publishes nothing, the broker may then hold it for up to 2 ms,
-     * so that it shares another unit's commit. Its order and its outcome do not change.
+     * so that it shares another unit's commit. If it is answered before it is stored, no receive waits for it. Its order and its outcome do not change.
      */
     public WorkUnit unawaited() {
         unawaited = true;

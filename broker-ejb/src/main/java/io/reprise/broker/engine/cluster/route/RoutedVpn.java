@@ -68,8 +68,17 @@ record RoutedVpn(
     @Override
     public PendingOutcome submit(WorkUnit unit) {
         return withUploads(
-                unit,
+                markIfSentBack(unit),
                 whole -> vpn.sends().submit(new SendRequest(Step.COMMIT, caller, clientName, null, whole), local));
+    }
+
+    /** The owner does this for its own threads and for all remote clients, whose messages have an origin. */
+    private WorkUnit markIfSentBack(WorkUnit unit) {
+        return !unit.publishes().isEmpty()
+                        && unit.publishes().get(0).origin() == null
+                        && vpn.route().target() instanceof Target.Remote owner
+                ? SendBarrier.of(owner.link()).sendBacks().mark(Thread.currentThread(), unit)
+                : unit;
     }
 
     /** The owner may change at any time, and a send to another node waits for credit. */

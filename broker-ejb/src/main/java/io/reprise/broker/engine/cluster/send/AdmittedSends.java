@@ -10,6 +10,7 @@ import io.reprise.broker.engine.configuration.PollWait;
 import io.reprise.broker.engine.deliver.Poller;
 import io.reprise.broker.engine.deliver.ReturnedSend;
 import io.reprise.broker.engine.deliver.ReturnedSends;
+import io.reprise.broker.engine.deliver.SendBacks;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -35,6 +36,7 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
 
     private final Link link;
     private final EngineSettings settings;
+    private final SendBacks sendBacks;
 
     /** When the first send since the latest probe began was admitted; null if there is none. */
     private @Nullable Long unprobedSinceNanos;
@@ -54,8 +56,8 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     private long confirmedNanos = System.nanoTime();
 
     private final class Send extends ReturnedSend {
-        Send(Message headers, String clientName, long senderThreadId) {
-            super(headers, clientName, senderThreadId);
+        Send(Message headers, String clientName, long senderThreadId, boolean isSentBack) {
+            super(headers, clientName, senderThreadId, isSentBack);
         }
 
         @Override
@@ -67,6 +69,7 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     AdmittedSends(Link link, EngineSettings settings) {
         this.link = link;
         this.settings = settings;
+        this.sendBacks = new SendBacks(settings.pollWait());
         this.sends = new ReturnedSends<>(settings.pollWait());
     }
 
@@ -75,7 +78,11 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
         Message headers = request.unit().publishes().get(0).withBody(NO_BODY);
         boolean needsProbe;
         synchronized (this) {
-            Send send = new Send(headers, Objects.requireNonNullElse(request.clientName(), ""), senderThreadId);
+            Send send = new Send(
+                    headers,
+                    Objects.requireNonNullElse(request.clientName(), ""),
+                    senderThreadId,
+                    request.unit().isUnawaited());
             sends.add(send);
             latestAdmittedNanos = send.nanos();
             if (unprobedSinceNanos == null) {
@@ -92,7 +99,8 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     public List<? extends ReturnedSend> unseen(
             long startNanos, @Nullable String latestMessageId, Predicate<ReturnedSend> wanted) {
         return sends.concernReceives()
-                ? sends.before(startNanos, isUnseen(startNanos, latestMessageId).and(wanted))
+                ? sends.awaitedBefore(
+                        startNanos, isUnseen(startNanos, latestMessageId).and(wanted))
                 : List.of();
     }
 
@@ -133,6 +141,11 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     @Override
     public void awaitForStatistics(long startNanos) {
         awaitApplied(startNanos, settings.statisticsWait());
+    }
+
+    @Override
+    public SendBacks sendBacks() {
+        return sendBacks;
     }
 
     /** The limit runs from the start of each probe, so no reader waits once the owner's commit hangs. */

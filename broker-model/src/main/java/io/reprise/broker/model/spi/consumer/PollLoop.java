@@ -24,7 +24,8 @@ public final class PollLoop {
     /** More than a test makes that checks for an empty queue before and after each of its steps. */
     private static final int NULLS_IN_VAIN = 8;
 
-    private static final int WAITS_TO_SEEM_ENDLESS = 1_000;
+    /** A consumer that has so many without a pause is no test either, even if it gets messages in between. */
+    private static final int NULLS_OF_A_BUSY_WORKER = 1_000;
 
     /** A longer pause of the consumer begins a new loop, and no look lasts longer. */
     private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
@@ -37,9 +38,6 @@ public final class PollLoop {
     private long loopStartNanos;
     private long waits;
     private long lateWaitsInARow;
-
-    /** Unlike {@link #waits}, this includes those for the consumer's own sends. */
-    private long allWaits;
 
     /** The messages that the consumer has got since its latest counted wait, null or pause, and the sends that it has waited for meanwhile. */
     private long served;
@@ -64,6 +62,7 @@ public final class PollLoop {
 
     private long servedInSession;
     private long nullsInARow;
+    private long nullsSincePause;
     private boolean hasPolledInVain;
     private long latestStartNanos;
     private @Nullable String latestMessageId;
@@ -106,9 +105,9 @@ public final class PollLoop {
         return looks;
     }
 
-    /** Counts a receive that has found nothing while a send was on its way. Returns true at intervals while a loop goes on like that. */
-    public boolean seemsEndless() {
-        return isRunning && ++allWaits % WAITS_TO_SEEM_ENDLESS == 0;
+    /** Whether a receive has got a message since the last one that got nothing. */
+    public boolean isRunning() {
+        return isRunning;
     }
 
     /** A sender that is much slower than the disk keeps a loop going only if the consumer is busy until just after each send. */
@@ -159,6 +158,7 @@ public final class PollLoop {
         if (hasPaused(startNanos)) {
             hasPolledInVain = false;
             nullsInARow = 0;
+            nullsSincePause = 0;
         }
         latestStartNanos = startNanos;
         if (taken != null) {
@@ -167,7 +167,9 @@ public final class PollLoop {
             servedInSession += startNanos == servedStartNanos ? 0 : 1;
             servedStartNanos = startNanos;
         } else if (startNanos != servedStartNanos) {
-            hasPolledInVain |= ++nullsInARow >= NULLS_IN_VAIN;
+            nullsInARow++;
+            nullsSincePause++;
+            hasPolledInVain |= nullsInARow >= NULLS_IN_VAIN || nullsSincePause >= NULLS_OF_A_BUSY_WORKER;
             end();
             // To fetch the message that a look has left is not to be behind.
             awaitedSends = startNanos == lookStartNanos ? 1 : 0;
@@ -213,7 +215,6 @@ public final class PollLoop {
             isRunning = true;
             loopStartNanos = startNanos;
             waits = 0;
-            allWaits = 0;
             lateWaitsInARow = 0;
             busyIntervalNanos = 0;
         }
@@ -239,6 +240,6 @@ public final class PollLoop {
             end();
         }
         servedInSession = 0;
-        return isRunning || hasSeenSlowSender || hasPolledInVain || nullsInARow > 0;
+        return isRunning || hasSeenSlowSender || nullsSincePause > 0;
     }
 }

@@ -214,6 +214,20 @@ class PollLoopTest {
     }
 
     @Test
+    void aConsumerThatIsNeverIdleIsAWorkerFromItsThousandthNull() {
+        for (int nulls = 0; nulls < 1_000; nulls++) {
+            assertThat(loop.isWorker(nowNanos)).isFalse();
+            loop.took(++nowNanos, MESSAGE);
+            loop.took(++nowNanos, null);
+        }
+        assertThat(loop.isWorker(nowNanos)).isTrue();
+
+        nowNanos += 1_001 * MILLISECOND;
+        loop.took(nowNanos, null);
+        assertThat(loop.isWorker(nowNanos)).isFalse();
+    }
+
+    @Test
     void aPauseBeginsTheCountOfNullsAnew() {
         IntStream.range(0, 8).forEach(i -> loop.took(++nowNanos, null));
 
