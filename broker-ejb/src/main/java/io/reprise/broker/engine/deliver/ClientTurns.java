@@ -5,6 +5,8 @@ import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -19,37 +21,23 @@ final class ClientTurns {
     /** For later turns, and for a remote client, whose polls the broker may not see. */
     private static final long TURN_NANOS = Duration.ofSeconds(1).toNanos();
 
-    /** A loop that was not recognized ends after so many rounds. */
+    /** A loop that was taken for a test ends after so many rounds. */
     private static final int MAX_ROUNDS = 1_000;
 
     private static final int MAX_RECEIVED = 32;
+    private static final int MAX_DESTINATIONS = 16;
     private static final int COMPARED_BYTES = 4_096;
-    private static final long NO_BODY = -1;
 
     private final boolean isRemote;
 
-    /**
-     * The messages that the client may still send back, oldest first. A remote client gets them ahead of its receives. A thread has only its latest, and
-     * those that it has moved elsewhere.
-     */
+    /** The messages that the client may still send back, oldest first. */
     private final Deque<Received> received = new ArrayDeque<>(1);
 
-    private long sentBody = NO_BODY;
-    private @Nullable String sentOrigin;
-    private @Nullable TopicName sentTo;
-    private boolean hasSentBack;
+    /** Its latest send to each destination. The one that was used longest ago comes first. */
+    private final Map<TopicName, Sent> sent = new LinkedHashMap<>(2, 0.75f, true);
 
-    /** A receive that gets the latest send before this moment takes a turn. */
-    private long turnEndNanos;
-
-    /** A thread sends back one message for a receive at most, because release 1.4 showed it a burst of sends. */
-    private boolean maySendBack;
-
-    private boolean takesTurns;
-    private boolean hasPolledOwn;
-    private long roundBody = NO_BODY;
-    private @Nullable TopicName roundTo;
-    private int rounds;
+    /** How many it may send back: one for each receive, because release 1.4 showed a burst of sends. Only a remote client gets messages ahead. */
+    private int unanswered;
 
     private static final class Received {
         final String endpoint;
@@ -58,8 +46,6 @@ final class ClientTurns {
 
         /** Whether the client may send it back with another body. */
         boolean mayChange;
-
-        boolean isMoved;
 
         Received(String endpoint, TopicName topic, long body, boolean mayChange) {
             this.endpoint = endpoint;
@@ -74,33 +60,77 @@ final class ClientTurns {
         }
     }
 
+    private static final class Sent {
+        long body;
+
+        @Nullable
+        String origin;
+
+        boolean isSentBack;
+
+        /** A receive that gets the message before this moment takes a turn. */
+        long turnEndNanos;
+
+        boolean takesTurns;
+
+        /** Whether a poll has got the message, so that the next send begins a round. */
+        boolean isPolled;
+
+        /** Whether the message has followed another without such a poll. */
+        boolean isBurst;
+
+        /** Whether the client began with a receive or a persistent send. Otherwise its bursts are its own, which release 1.4 showed without a limit. */
+        boolean beganWithStored;
+
+        int rounds;
+
+        boolean matches(Message message, long messageBody) {
+            return origin == null ? body == messageBody : origin.equals(message.origin());
+        }
+    }
+
     ClientTurns(boolean isRemote) {
         this.isRemote = isRemote;
     }
 
     synchronized void received(String endpoint, Message message, long startNanos, boolean isPoll) {
         long body = checksum(message);
-        boolean isOwn = sentOrigin == null ? body == sentBody : sentOrigin.equals(message.origin());
-        hasPolledOwn = isOwn && isPoll;
-        maySendBack = true;
-        takesTurns = isOwn && !hasSentBack && startNanos - turnEndNanos < 0;
-        if (!isRemote) {
-            received.removeIf(each -> !takesTurns && !each.isMoved);
-            received.forEach(each -> each.mayChange = false);
+        boolean mayChange = true;
+        boolean takesTurn = false;
+        Sent own = sent.get(message.topic());
+        if (own != null && own.matches(message, body)) {
+            mayChange = own.isSentBack;
+            takesTurn = !own.isSentBack && startNanos - own.turnEndNanos < 0;
+            own.takesTurns = takesTurn;
+            own.isPolled = isPoll;
         }
-        if (!takesTurns) {
+        if (!isRemote) {
+            unanswered = 1;
+            endLoop(endpoint);
+        }
+        if (!takesTurn) {
             if (received.size() == MAX_RECEIVED) {
                 received.remove();
             }
-            received.add(new Received(endpoint, message.topic(), body, !isOwn || hasSentBack));
+            received.add(new Received(endpoint, message.topic(), body, mayChange));
+            unanswered += isRemote && unanswered < Integer.MAX_VALUE ? 1 : 0;
+        } else if (!isRemote) {
+            received.removeIf(each -> each.endpoint.equals(endpoint));
         }
     }
 
     synchronized void gotNull(String endpoint) {
-        received.forEach(each -> each.mayChange &= !each.endpoint.equals(endpoint));
-        if (rounds >= MAX_ROUNDS && !hasPolledOwn) {
-            rounds = 0;
+        endLoop(endpoint);
+        unanswered = Math.min(unanswered, received.size());
+        for (Sent each : sent.values()) {
+            if (each.rounds == MAX_ROUNDS && !each.isPolled) {
+                each.rounds = 0;
+            }
         }
+    }
+
+    private void endLoop(String endpoint) {
+        received.forEach(each -> each.mayChange &= !each.endpoint.equals(endpoint));
     }
 
     /**
@@ -109,44 +139,49 @@ final class ClientTurns {
      * @param returnsEarly whether it may return before its commit
      */
     synchronized boolean sendsBack(Message message, boolean returnsEarly, long nowNanos) {
-        sentBody = checksum(message);
-        sentOrigin = message.origin();
-        hasSentBack = maySendBack && answersReceived(message.topic());
-        maySendBack &= isRemote || !hasSentBack;
-        if (hasPolledOwn && returnsEarly && !hasSentBack) {
-            countRound(message.topic());
+        Sent latest = latestTo(message.topic(), returnsEarly);
+        latest.body = checksum(message);
+        latest.origin = message.origin();
+        latest.isSentBack = unanswered > 0 && answersReceived(message.topic(), latest.body);
+        if (latest.isSentBack) {
+            unanswered--;
         }
-        hasPolledOwn = false;
-        takesTurns &= message.topic().equals(sentTo) && nowNanos - turnEndNanos < TURN_NANOS;
-        sentTo = message.topic();
-        long turnNanos = takesTurns || isRemote ? TURN_NANOS : FIRST_TURN_NANOS;
-        turnEndNanos = nowNanos + (returnsEarly ? turnNanos : 0);
-        return returnsEarly
-                && (hasSentBack || (rounds >= MAX_ROUNDS && message.topic().equals(roundTo)));
+        if (latest.isPolled && returnsEarly && (!latest.isBurst || latest.beganWithStored || isRemote)) {
+            latest.rounds = Math.min(latest.rounds + 1, MAX_ROUNDS);
+        }
+        latest.isBurst = !latest.isPolled;
+        latest.isPolled = false;
+        latest.takesTurns &= nowNanos - latest.turnEndNanos < TURN_NANOS;
+        long turnNanos = latest.takesTurns || isRemote ? TURN_NANOS : FIRST_TURN_NANOS;
+        latest.turnEndNanos = nowNanos + (returnsEarly ? turnNanos : 0);
+        return returnsEarly && (latest.isSentBack || latest.rounds == MAX_ROUNDS);
     }
 
-    private boolean answersReceived(TopicName destination) {
+    private Sent latestTo(TopicName destination, boolean returnsEarly) {
+        Sent latest = sent.get(destination);
+        if (latest == null) {
+            latest = new Sent();
+            latest.beganWithStored = !returnsEarly || received.stream().anyMatch(each -> each.cameFrom(destination));
+            sent.put(destination, latest);
+            if (sent.size() > MAX_DESTINATIONS) {
+                sent.remove(sent.keySet().iterator().next());
+            }
+        }
+        return latest;
+    }
+
+    private boolean answersReceived(TopicName destination, long body) {
         Received answered = null;
         for (Received each : received) {
-            if (!each.cameFrom(destination)) {
-                each.isMoved |= each.body == sentBody;
-            } else if (each.body == sentBody || (each.mayChange && answered == null)) {
+            if ((each.body == body || (each.mayChange && answered == null)) && each.cameFrom(destination)) {
                 answered = each;
             }
         }
-        if (answered != null && !(isRemote && answered.mayChange)) {
+        // A remote client may have got more messages than are remembered.
+        if (answered != null && !(answered.mayChange && unanswered > received.size())) {
             received.remove(answered);
         }
         return answered != null;
-    }
-
-    /** A thread that began with its own message, and makes up a new one for each round, sends nothing back. */
-    private void countRound(TopicName destination) {
-        if (isRemote || sentBody == roundBody || received.stream().anyMatch(each -> each.cameFrom(destination))) {
-            rounds = Math.min(rounds + 1, MAX_ROUNDS);
-        }
-        roundBody = sentBody;
-        roundTo = destination;
     }
 
     private static long checksum(Message message) {

@@ -105,7 +105,8 @@ public final class ReturnedSends<S extends ReturnedSend> {
             return true;
         }
         boolean isOfConnection = earlier.stream().anyMatch(send -> send.isOfConnection(poller));
-        boolean isOptional = loop.isWorker(startNanos) && earlier.size() == 1 && isLatest(earlier.get(0), startNanos);
+        boolean isSingle = earlier.size() == 1 && isLatest(earlier.get(0), startNanos);
+        boolean isOptional = isSingle && loop.isWorker(startNanos);
         PollBudgets<S>.Wait wait = budgets.polled(poller, loop, wanted, isOfConnection, isOptional);
         if (earlier.isEmpty() || !wait.isAllowed()) {
             return true;
@@ -117,6 +118,7 @@ public final class ReturnedSends<S extends ReturnedSend> {
                         earlier.get(earlier.size() - 1).nanos(),
                         earlier.size())
                 && seesFurtherSend(loop, earlier, isLater.and(wanted));
+        goesOn |= isSingle && loop.seemsEndless(startNanos);
         if (!goesOn) {
             earlier.forEach(S::await);
         }

@@ -58,6 +58,22 @@ class SendBackTest {
         });
     }
 
+    @Test
+    void aLoopThatSendsBackOnAnotherThreadEndsToo() {
+        onEachNode(PollWait.LIMITED, (api, store) -> {
+            store.slowAppends(Duration.ofMillis(2));
+            DeliverySession session = withAnothersMessage(api);
+            int rounds = 0;
+            for (Delivery next = session.receiveNow(); next != null && rounds < 5_000; next = session.receiveNow()) {
+                vpn(api).submit(WorkUnit.acknowledging(next));
+                CompletableFuture.runAsync(() -> send(api, 1, message())).join();
+                rounds++;
+            }
+
+            assertThat(rounds).isBetween(1, 4_999);
+        });
+    }
+
     /** Release 1.4 showed these to a consumer that acknowledges each message. */
     @Test
     void severalSendsAfterAReceiveAreSeen() {

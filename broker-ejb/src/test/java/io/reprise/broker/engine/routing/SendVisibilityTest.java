@@ -77,6 +77,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -444,7 +445,7 @@ class SendVisibilityTest {
     @Test
     void anotherNodeForgetsItsSendsWithoutAReader() {
         onOtherNode(api -> {
-            WeakReference<TopicName> first = sendToNewTopic(api);
+            WeakReference<String> first = sendWithNewHeader(api);
 
             InMemoryCluster.soon().until(() -> {
                 send(api, 300, message("elsewhere"));
@@ -454,10 +455,10 @@ class SendVisibilityTest {
         });
     }
 
-    private static WeakReference<TopicName> sendToNewTopic(Broker api) {
-        TopicName topic = TopicName.of("first");
-        send(api, 1, Message.to(topic).deliveryMode(DeliveryMode.NON_PERSISTENT).text("m"));
-        return new WeakReference<>(topic);
+    private static WeakReference<String> sendWithNewHeader(Broker api) {
+        String header = UUID.randomUUID().toString();
+        send(api, 1, message("first").correlationId(header));
+        return new WeakReference<>(header);
     }
 
     static Stream<EndpointSettings> lastValueQueues() {

@@ -41,7 +41,8 @@ final class ReserveSteps {
             MessageVpn vpn = world.deployment.owner().vpn(Broker.DEFAULT_VPN);
             try (Flow flow = vpn.bind(new BindRequest(QUEUE, source, "forwarder"))) {
                 DeliverySession session = flow.openSession();
-                // The mark of a presented delivery may get an entry of its own, which would make the heap in use depend on timing.
+                // The mark of a presented delivery may get an entry of its own, which would make the heap in use depend
+                // on timing.
                 for (Delivery next = session.takeNow(); next != null; next = session.takeNow()) {
                     Message result = Message.to(TopicName.of(target))
                             .bytes(new byte[next.message().body().length + ADDED_BYTES])

@@ -24,6 +24,8 @@ public final class PollLoop {
     /** More than a test makes that checks for an empty queue before and after each of its steps. */
     private static final int NULLS_IN_VAIN = 8;
 
+    private static final int MAX_SINGLE_WAITS = 1_000;
+
     /** A consumer that has so many without a pause is no test either, even if it gets messages in between. */
     private static final int NULLS_OF_A_BUSY_WORKER = 1_000;
 
@@ -63,6 +65,7 @@ public final class PollLoop {
     private long servedInSession;
     private long nullsInARow;
     private long nullsSincePause;
+    private long singleWaits;
     private boolean hasPolledInVain;
     private long latestStartNanos;
     private @Nullable String latestMessageId;
@@ -103,6 +106,11 @@ public final class PollLoop {
             busyIntervalNanos = 0;
         }
         return looks;
+    }
+
+    /** Counts a wait for a single send, and returns whether it must end the loop instead. The program may be sending its messages back on another thread. */
+    public boolean seemsEndless(long startNanos) {
+        return startNanos != servedStartNanos && ++singleWaits % MAX_SINGLE_WAITS == 0;
     }
 
     /** Whether a receive has got a message since the last one that got nothing. */

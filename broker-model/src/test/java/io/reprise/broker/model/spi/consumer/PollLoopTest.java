@@ -227,6 +227,17 @@ class PollLoopTest {
         assertThat(loop.isWorker(nowNanos)).isFalse();
     }
 
+    /** A remote client's loop may go on after a null, if a pushed message has crossed its request. */
+    @Test
+    void everyThousandthWaitForASingleSendEndsTheLoopDespiteNullsInBetween() {
+        IntStream ends = IntStream.rangeClosed(1, 2_500).filter(wait -> {
+            loop.took(++nowNanos, wait % 10 == 0 ? null : MESSAGE);
+            return loop.seemsEndless(++nowNanos);
+        });
+
+        assertThat(ends).containsExactly(1_000, 2_000);
+    }
+
     @Test
     void aPauseBeginsTheCountOfNullsAnew() {
         IntStream.range(0, 8).forEach(i -> loop.took(++nowNanos, null));
