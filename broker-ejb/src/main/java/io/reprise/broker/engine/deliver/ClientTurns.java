@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One client's latest sends and receives, for {@link SendBacks}. A loop that sends messages back and a test that sends and polls in turn make the same
- * calls. They differ in how they begin: the test receives a message that it has just sent itself. Times are in {@link System#nanoTime}. Thread-safe.
+ * calls. They differ in how they begin: the test polls for a message that it has just sent itself. Times are in {@link System#nanoTime}. Thread-safe.
  */
 final class ClientTurns {
     /** A program that waits for longer before it polls does not rely on the broker's wait. */
@@ -100,7 +100,7 @@ final class ClientTurns {
         Sent own = sent.get(message.topic());
         if (own != null && own.matches(message, body)) {
             mayChange = own.isSentBack;
-            takesTurn = !own.isSentBack && startNanos - own.turnEndNanos < 0;
+            takesTurn = !own.isSentBack && startNanos - own.turnEndNanos < 0 && (isPoll || own.takesTurns || isRemote);
             own.takesTurns = takesTurn;
             own.isPolled = isPoll;
         }

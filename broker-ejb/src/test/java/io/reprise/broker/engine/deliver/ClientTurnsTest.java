@@ -107,6 +107,15 @@ class ClientTurnsTest {
         assertThat(send("q", body)).isEqualTo(isSentBack);
     }
 
+    /** In release 1.5, a loop could get its own first message only in this way. */
+    @Test
+    void aReceiveThatWaitsForLongBeginsNoTurns() {
+        send("q", "job");
+        turns.received("q", message("q", "job"), nowNanos, false);
+
+        assertThat(send("q", "job")).isTrue();
+    }
+
     @ParameterizedTest(name = "{0} ms")
     @CsvSource({"999, false", "1000, true"})
     void laterTurnsMayBeSlower(int millis, boolean isSentBack) {
