@@ -23,7 +23,6 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
-import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.spi.consumer.Receive;
 import io.reprise.broker.model.spi.consumer.RedoBatch;
 import io.reprise.broker.model.work.HandOff;
@@ -57,6 +56,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     private final EngineFlow flow;
     private final WaitingSessions.Place place = new WaitingSessions.Place();
     private final BeanCommit beanCommit;
+    private final SessionReceives receives = new SessionReceives(this);
 
     /** The sessions through which its {@link EngineRedoBatch}es take from other flows. They never wait, and their flows do not list them. */
     private final Map<EngineFlow, EngineSession> guests = new ConcurrentHashMap<>(0);
@@ -73,9 +73,6 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
 
     private volatile long progressMillis;
     private volatile @Nullable EngineConnection connection;
-
-    /** Used by the receiving thread, and passed on by the closing one. */
-    private volatile @Nullable PollLoop pollLoop;
 
     // Used only by the receiving thread.
     private final WaitBudget urgentWaits = new WaitBudget(System::nanoTime);
@@ -161,14 +158,13 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         if (beanCommit.isBean()) {
             return takeUntil(deadlineNanos, timedOut, () -> takeNow(timedOut));
         }
-        boolean isPoll = SendBacks.isPoll(timeout);
         if (!context().sends().concernReceives()) {
-            return took(startNanos, isPoll, takeUntil(deadlineNanos, timedOut, () -> takeApplied(timedOut)));
+            return receives.took(startNanos, takeUntil(deadlineNanos, timedOut, () -> takeApplied(timedOut)));
         }
         TakeAfterSends receive = new TakeAfterSends(this, startNanos, () -> takeApplied(timedOut));
         Delivery taken = takeUntil(deadlineNanos, timedOut, receive::inOrder);
         boolean isOver = taken != null || Thread.currentThread().isInterrupted();
-        return took(startNanos, isPoll, isOver ? taken : receive.afterWaiting(pollLoop()));
+        return receives.took(startNanos, isOver ? taken : receive.afterWaiting(receives.loop()));
     }
 
     private @Nullable Delivery takeUntil(
@@ -214,52 +210,24 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         OptionalLong start = Receive.startOf(timedOut);
         EngineDelivery taken = takeNow(start, timedOut);
         if (start.isPresent()) {
-            return took(start.getAsLong(), Receive.isPoll(timedOut), taken);
+            return receives.took(start.getAsLong(), taken);
         }
         if (timedOut instanceof Answered) {
-            pollLoop().answered();
+            receives.loop().answered();
         }
-        PollLoop loop = pollLoop;
-        if (taken != null && loop != null) {
-            loop.pushed();
-        }
-        if (taken != null && connection != null) {
-            context()
-                    .sends()
-                    .sendBacks()
-                    .received(flow.client(), dispatch.config().name(), taken.message(), System.nanoTime(), false);
+        if (taken != null) {
+            receives.pushed(taken);
         }
         return taken;
     }
 
-    /** Records the result of a take for which a client waits, and returns it. */
-    private <D extends Delivery> @Nullable D took(long startNanos, boolean isPoll, @Nullable D taken) {
-        PollLoop loop = pollLoop();
-        loop.took(startNanos, taken);
-        if (connection != null || isOnClientThread()) {
-            SendBacks sendBacks = context().sends().sendBacks();
-            Object client = connection == null ? Thread.currentThread() : flow.client();
-            if (taken != null) {
-                sendBacks.received(client, dispatch.config().name(), taken.message(), startNanos, isPoll);
-            } else if (!loop.isRunning() && !mayHaveCrossedADelivery()) {
-                sendBacks.gotNull(client, dispatch.config().name());
-            }
-        }
-        return taken;
-    }
-
-    /** A remote client may have asked just before a pushed message reached it. It then gets that message instead of null. */
-    private boolean mayHaveCrossedADelivery() {
-        return connection != null
-                && dispatcher.presentedTo(this).stream()
-                        .anyMatch(delivery -> delivery.settlement() == EngineDelivery.Settlement.PRESENTED);
+    SessionReceives receives() {
+        return receives;
     }
 
     /** Only an application in this server polls on a thread of its own. */
-    private boolean isOnClientThread() {
-        return connection == null
-                && !beanCommit.isLinkedClient()
-                && !flow.request().overHttp();
+    boolean isOnClientThread() {
+        return !isRemote() && !beanCommit.isLinkedClient() && !flow.request().overHttp();
     }
 
     private @Nullable EngineDelivery takeNow(OptionalLong start, BooleanSupplier timedOut) {
@@ -273,7 +241,9 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         if (taken != null || start.isEmpty()) {
             return taken;
         }
-        return Receive.isLast(timedOut) ? receive.afterWaiting(pollLoop()) : receive.afterWaiting();
+        return Receive.isLast(timedOut)
+                ? receive.afterWaiting(receives.loop())
+                : receive.afterWaitingForNow(receives.loop());
     }
 
     private @Nullable EngineDelivery takeApplied(BooleanSupplier timedOut) {
@@ -290,15 +260,6 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
             dispatch.redo().wakeNext();
         }
         return taken;
-    }
-
-    private PollLoop pollLoop() {
-        PollLoop loop = pollLoop;
-        if (loop == null) {
-            loop = dispatch.takePollLoop();
-            pollLoop = loop;
-        }
-        return loop;
     }
 
     Poller poller() {
@@ -734,7 +695,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
             return;
         }
         closed = true;
-        dispatch.passOn(pollLoop);
+        receives.passOn();
         flow.removeSession(this);
         dispatcher.sessionClosed(this);
         dispatcher.presentedTo(this).forEach(unsettledHandler);

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  * Limits how long polls wait for other threads' sends [LOG.md L5]. A program may go on until two polls in a row return null, or one of each of its
  * consumers. Beside a steady sender, that happens only if its polls do not wait. The broker cannot know which polls belong to one program, so a poll is in
  * several <em>groups</em>. Each has a {@link WaitBudget}, which pays for a wait during which a further message is sent to one of the group's consumers. A
- * poll waits only if all its groups allow it. The waits that a worker can do without also have a smaller budget of their own. Thread-safe.
+ * poll waits only if all its groups allow it. Thread-safe.
  *
  * @param <S> what is known of a send
  */
@@ -25,9 +25,6 @@ final class PollBudgets<S> {
     private static final int MAX_GROUPS = 10_000;
 
     private static final int MAX_CONSUMERS_PER_GROUP = 256;
-
-    /** A worker spends a fiftieth of its time on the waits that it can do without. */
-    private static final int TIME_PER_OPTIONAL_WAIT = 50;
 
     /** A consumer leaves its groups after this time without a poll. */
     private static final Duration LATELY = Duration.ofSeconds(1);
@@ -45,9 +42,8 @@ final class PollBudgets<S> {
      *
      * @param wanted whether the consumer would get a send's message
      * @param isOwnSend whether the poll would wait for a send of its own connection, of which other connections must not deprive it
-     * @param isOptional whether it is a worker's poll that would wait only for a single send
      */
-    Wait polled(Poller poller, PollLoop consumer, Predicate<S> wanted, boolean isOwnSend, boolean isOptional) {
+    Wait polled(Poller poller, PollLoop consumer, Predicate<S> wanted, boolean isOwnSend) {
         if (groups.size() >= MAX_GROUPS) {
             groups.clear();
         }
@@ -62,7 +58,7 @@ final class PollBudgets<S> {
                 .toList();
         joined.forEach(group -> group.add(consumer, poll));
         sweepLater();
-        return new Wait(isOptional && !isOwnSend, joined, poll.nanos);
+        return new Wait(joined, poll.nanos);
     }
 
     private void sweepLater() {
@@ -77,22 +73,16 @@ final class PollBudgets<S> {
 
     /** The wait of one poll. */
     final class Wait {
-        private final boolean isOptional;
-
-        /** The source's group comes first. */
         private final List<Group> joined;
-
         private final long startNanos;
 
-        private Wait(boolean isOptional, List<Group> joined, long startNanos) {
-            this.isOptional = isOptional;
+        private Wait(List<Group> joined, long startNanos) {
             this.joined = joined;
             this.startNanos = startNanos;
         }
 
         boolean isAllowed() {
-            return (!isOptional || joined.get(0).optionalWaits.allowsWait())
-                    && joined.stream().allMatch(group -> group.budget.allowsWait());
+            return joined.stream().allMatch(group -> group.budget.allowsWait());
         }
 
         /**
@@ -101,9 +91,6 @@ final class PollBudgets<S> {
          * @param sentMeanwhile the sends that were made during the wait, or the first of them
          */
         void end(List<S> sentMeanwhile) {
-            if (isOptional) {
-                joined.get(0).optionalWaits.charge(startNanos);
-            }
             for (Group group : joined) {
                 if (group.wantsAny(sentMeanwhile)) {
                     group.budget.charge(startNanos);
@@ -116,7 +103,6 @@ final class PollBudgets<S> {
 
     private final class Group {
         private final WaitBudget budget = new WaitBudget(nanoTime);
-        private final WaitBudget optionalWaits = new WaitBudget(nanoTime, TIME_PER_OPTIONAL_WAIT);
 
         /** Each consumer's latest poll, oldest first. Guarded by the monitor. */
         private final Map<PollLoop, Poll<S>> polls = new LinkedHashMap<>();
@@ -135,7 +121,7 @@ final class PollBudgets<S> {
         }
 
         boolean isIdle() {
-            return latestPolls().isEmpty() && budget.isFull() && optionalWaits.isFull();
+            return latestPolls().isEmpty() && budget.isFull();
         }
 
         private synchronized List<Poll<S>> latestPolls() {

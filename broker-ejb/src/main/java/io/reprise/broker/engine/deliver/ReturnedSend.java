@@ -1,17 +1,18 @@
 package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.model.message.Message;
+import java.util.function.BooleanSupplier;
 
 /** A non-persistent send that may have returned to its sender, and whose message a reader may not see yet [LOG.md L5]. Thread-safe. */
 public abstract class ReturnedSend {
     private final Message message;
     private final String clientName;
     private final long senderThreadId;
-    private final boolean isSentBack;
+    private final BooleanSupplier isSentBack;
     private final long nanos = System.nanoTime();
 
     /** Create it before the send returns. The message needs no body. */
-    protected ReturnedSend(Message message, String clientName, long senderThreadId, boolean isSentBack) {
+    protected ReturnedSend(Message message, String clientName, long senderThreadId, BooleanSupplier isSentBack) {
         this.message = message;
         this.clientName = clientName;
         this.senderThreadId = senderThreadId;
@@ -29,7 +30,12 @@ public abstract class ReturnedSend {
 
     /** See {@link SendBacks}. */
     public final boolean isSentBack() {
-        return isSentBack;
+        return isSentBack.getAsBoolean();
+    }
+
+    /** Only a remote client's messages have an origin. */
+    final boolean isRemote() {
+        return message.origin() != null;
     }
 
     public final boolean isOf(Thread thread) {

@@ -2,10 +2,8 @@ package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.configuration.PollWait;
 import io.reprise.broker.model.spi.consumer.PollLoop;
-import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.work.Uninterruptibly;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -77,17 +75,22 @@ public final class ReturnedSends<S extends ReturnedSend> {
         return found;
     }
 
-    /** Like {@link #before}, for a receive. It does not wait for what was {@linkplain SendBacks sent back}, unless that began a burst of sends. */
+    /** Like {@link #before}, for a receive. It does not wait for what a client has {@linkplain SendBacks sent back}. */
     public List<S> awaitedBefore(long startNanos, Predicate<S> filter) {
-        List<S> found = before(startNanos, filter);
-        if (found.stream().anyMatch(ReturnedSend::isSentBack)) {
-            Map<TopicName, Long> latest = new HashMap<>();
-            before(startNanos, send -> !send.isSentBack())
-                    .forEach(send -> latest.put(send.message().topic(), send.nanos()));
-            found.removeIf(send ->
-                    send.isSentBack() && latest.getOrDefault(send.message().topic(), send.nanos()) - send.nanos() <= 0);
-        }
-        return found;
+        return before(startNanos, send -> !send.isSentBack() && filter.test(send));
+    }
+
+    /** The same for a receive that has found nothing. Its program may be sending messages back through another client. */
+    List<S> awaitedBefore(long startNanos, Predicate<S> filter, PollLoop loop) {
+        List<S> found = awaitedBefore(startNanos, filter);
+        return pollWait == PollWait.LIMITED
+                        && !found.isEmpty()
+                        && loop.mayBeSendingBack(
+                                found.stream().mapToLong(S::nanos).toArray(),
+                                found.stream().allMatch(ReturnedSend::isRemote))
+                        && isLatest(found.get(found.size() - 1), startNanos)
+                ? List.of()
+                : found;
     }
 
     /**
@@ -99,15 +102,13 @@ public final class ReturnedSends<S extends ReturnedSend> {
         if (!concernReceives()) {
             return true;
         }
-        List<S> earlier = awaitedBefore(startNanos, wanted);
+        List<S> earlier = awaitedBefore(startNanos, wanted, loop);
         if (pollWait == PollWait.ALWAYS || earlier.stream().anyMatch(send -> send.isOfThread(poller))) {
             earlier.forEach(S::await);
             return true;
         }
         boolean isOfConnection = earlier.stream().anyMatch(send -> send.isOfConnection(poller));
-        boolean isSingle = earlier.size() == 1 && isLatest(earlier.get(0), startNanos);
-        boolean isOptional = isSingle && loop.isWorker(startNanos);
-        PollBudgets<S>.Wait wait = budgets.polled(poller, loop, wanted, isOfConnection, isOptional);
+        PollBudgets<S>.Wait wait = budgets.polled(poller, loop, wanted, isOfConnection);
         if (earlier.isEmpty() || !wait.isAllowed()) {
             return true;
         }
@@ -118,7 +119,6 @@ public final class ReturnedSends<S extends ReturnedSend> {
                         earlier.get(earlier.size() - 1).nanos(),
                         earlier.size())
                 && seesFurtherSend(loop, earlier, isLater.and(wanted));
-        goesOn |= isSingle && loop.seemsEndless(startNanos);
         if (!goesOn) {
             earlier.forEach(S::await);
         }

@@ -2,20 +2,25 @@ package io.reprise.broker.engine.deliver;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.engine.configuration.PollWait;
 import io.reprise.broker.model.message.Message;
-import io.reprise.broker.model.publish.WorkUnit;
-import java.time.Duration;
-import java.util.List;
+import io.reprise.broker.model.topic.TopicName;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Marks the non-persistent messages that a client sends back to the endpoint that it polls. No receive waits for those, or the client's loop would never
- * get null [LOG.md L5]. A client is a thread of this server or a remote client's counters, and has its entry for as long as that object lives. Thread-safe.
+ * Finds the non-persistent sends with which a thread or a remote client may be sending a message back to where it received it. No receive waits for those,
+ * or the client's loop would never get null [LOG.md L5]. Each client has its entry for as long as its thread or its counters live. Thread-safe.
  */
 public final class SendBacks {
-    private static final Duration MAX_POLL = Duration.ofMillis(100);
+    private static final int MAX_SOURCES = 32;
 
-    private final Cache<Object, ClientTurns> clients =
+    private final Cache<Thread, ThreadSendBacks> threads =
+            Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+    private final Cache<ClientCounters, RemoteSendBacks> remoteClients =
             Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
     private final boolean isEnabled;
 
@@ -23,37 +28,63 @@ public final class SendBacks {
         this.isEnabled = pollWait == PollWait.LIMITED;
     }
 
-    /** Records a client's unit, and returns it. If it sends a message back, the result is an {@linkplain WorkUnit#unawaited unawaited} copy. */
-    public WorkUnit mark(Object client, WorkUnit unit) {
-        List<Message> sent = unit.publishes();
-        return isEnabled
-                        && !sent.isEmpty()
-                        && turnsOf(client)
-                                .sendsBack(sent.get(sent.size() - 1), unit.isAnsweredAtAdmission(), System.nanoTime())
-                ? unit.withPublishes(sent).unawaited()
-                : unit;
-    }
-
-    /** Whether a receive is so short that a loop may rely on its null. */
-    public static boolean isPoll(Duration timeout) {
-        return timeout.compareTo(MAX_POLL) <= 0;
-    }
-
-    /** @param startNanos when the receive began, or the message was pushed */
-    public void received(Object client, String endpoint, Message message, long startNanos, boolean isPoll) {
+    /** Records a message that the calling thread has received. */
+    public void received(String endpoint, Message message) {
         if (isEnabled) {
-            turnsOf(client).received(endpoint, message, startNanos, isPoll);
+            threads.get(Thread.currentThread(), first -> new ThreadSendBacks()).received(endpoint, message.topic());
         }
     }
 
-    public void gotNull(Object client, String endpoint) {
-        ClientTurns turns = clients.getIfPresent(client);
-        if (turns != null) {
-            turns.gotNull(endpoint);
-        }
+    RemoteSendBacks of(ClientCounters remoteClient) {
+        return remoteClients.get(remoteClient, first -> new RemoteSendBacks());
     }
 
-    private ClientTurns turnsOf(Object client) {
-        return clients.get(client, first -> new ClientTurns(!(first instanceof Thread)));
+    /** Records a non-persistent send on the VPN's owner, and on its sender's thread. Returns a condition that holds while the send counts as sent back. */
+    BooleanSupplier classify(ClientCounters client, Message message) {
+        ThreadSendBacks thread = ofCallingThread();
+        if (thread != null) {
+            return thread.sendsBack(message.topic()) ? thread.untilNextBurst() : () -> false;
+        }
+        // Only a remote client's messages have an origin.
+        return isEnabled && message.origin() != null && of(client).sendsBack(message.topic())
+                ? () -> true
+                : () -> false;
+    }
+
+    /** Records the calling thread's non-persistent send on another node, and returns whether it is sent back. */
+    public boolean sendsBack(TopicName destination) {
+        ThreadSendBacks thread = ofCallingThread();
+        return thread != null && thread.sendsBack(destination);
+    }
+
+    /** Returns a condition that holds while the send that the thread has just {@linkplain #sendsBack sent back} counts as that. */
+    public BooleanSupplier untilNextBurst(Thread sender) {
+        ThreadSendBacks thread = threads.getIfPresent(sender);
+        return thread == null ? () -> true : thread.untilNextBurst();
+    }
+
+    /** Whether the calling thread has received, but not lately from this topic. False for a queue. */
+    public boolean isNewTopic(TopicName destination) {
+        ThreadSendBacks thread = ofCallingThread();
+        return thread != null && !destination.isQueueTopic() && !thread.isSource(destination);
+    }
+
+    private @Nullable ThreadSendBacks ofCallingThread() {
+        return threads.getIfPresent(Thread.currentThread());
+    }
+
+    /** Returns a queue's name, or else the topic. */
+    static Object sourceOf(TopicName destination) {
+        return destination.isQueueTopic() ? destination.queueName() : destination;
+    }
+
+    /** Returns a map that keeps the {@link #sourceOf sources} that were used last. */
+    static <V> Map<Object, V> newSources() {
+        return new LinkedHashMap<>(2, 0.75f, true) {
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<Object, V> eldest) {
+                return size() > MAX_SOURCES;
+            }
+        };
     }
 }

@@ -48,11 +48,11 @@ record TakeAfterSends(EngineSession session, long startNanos, Supplier<@Nullable
 
     /** Call it after a take has found no message, if the client goes on waiting. */
     @Nullable
-    EngineDelivery afterWaiting() {
+    EngineDelivery afterWaitingForNow(PollLoop loop) {
         if (session.isEnded()) {
             return null;
         }
-        session.context().sends().beforeReceive(startNanos, wantedSends()).forEach(Send::await);
+        session.context().sends().beforeReceive(startNanos, wantedSends(), loop).forEach(Send::await);
         return inOrder();
     }
 

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.model.message.Message;
@@ -10,6 +11,7 @@ import io.reprise.broker.model.work.Uninterruptibly;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -41,7 +43,7 @@ public final class UnappliedSends {
         private volatile long[] endpointIds;
         private volatile long answeredNanos = nanos();
 
-        private Send(Message message, long[] endpointIds, String clientName, boolean isSentBack) {
+        private Send(Message message, long[] endpointIds, String clientName, BooleanSupplier isSentBack) {
             super(message, clientName, Thread.currentThread().getId(), isSentBack);
             this.endpointIds = endpointIds;
         }
@@ -89,9 +91,14 @@ public final class UnappliedSends {
         }
     }
 
-    /** Registers a send that is about to be queued, with the endpoints to which it is expected to go. */
-    public Send add(Message message, long[] endpointIds, String clientName, boolean isSentBack) {
-        Send send = new Send(message, endpointIds, clientName, isSentBack);
+    /**
+     * Registers a send that is about to be queued, with the endpoints to which it is expected to go. Call it on the sender's thread.
+     *
+     * @param isSentBack whether the sender's node has found it to be {@linkplain SendBacks sent back}
+     */
+    public Send add(Message message, long[] endpointIds, ClientCounters client, boolean isSentBack) {
+        Send send = new Send(
+                message, endpointIds, client.name(), isSentBack ? () -> true : sendBacks.classify(client, message));
         if (message.priority() != Message.DEFAULT_PRIORITY) {
             prioritized.incrementAndGet();
         }
@@ -99,7 +106,7 @@ public final class UnappliedSends {
         return send;
     }
 
-    public SendBacks sendBacks() {
+    SendBacks sendBacks() {
         return sendBacks;
     }
 
@@ -119,6 +126,11 @@ public final class UnappliedSends {
     /** Returns the matching sends that began before a receive and that it may wait for, oldest first. */
     List<Send> beforeReceive(long startNanos, Predicate<Send> filter) {
         return sends.awaitedBefore(startNanos, filter);
+    }
+
+    /** The same for a receive that has found nothing. */
+    List<Send> beforeReceive(long startNanos, Predicate<Send> filter, PollLoop loop) {
+        return sends.awaitedBefore(startNanos, filter, loop);
     }
 
     /** Waits for the matching sends that began before a moment. */

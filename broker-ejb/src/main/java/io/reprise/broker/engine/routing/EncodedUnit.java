@@ -17,7 +17,7 @@ record EncodedUnit(
         PublishRecorder recorder,
         boolean transacted) {
     Client publisher() {
-        return new Client(recorder.clientName(), right.username());
+        return new Client(recorder.client().name(), right.username());
     }
 
     /** Counts the outcome, and returns the deliveries of a rejected work unit to their consumers. */

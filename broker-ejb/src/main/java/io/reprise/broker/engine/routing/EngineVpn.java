@@ -82,31 +82,19 @@ public final class EngineVpn implements VpnSpi {
 
     @Override
     public PendingOutcome submit(WorkUnit unit) {
-        WorkUnit marked = markIfSentBack(unit);
-        return encodeAndSubmit(marked, (publishing, encoded) -> publishing.submit(encoded, marked));
-    }
 
-    /** Only a remote client's messages have an origin. */
-    private WorkUnit markIfSentBack(WorkUnit unit) {
-        VpnEpoch epoch = scope.vpn().epochOrNull();
-        if (epoch == null || unit.publishes().isEmpty()) {
-            return unit;
-        }
-        Object sender = unit.publishes().get(0).origin() == null ? Thread.currentThread() : client;
-        return epoch.core().sends().sendBacks().mark(sender, unit);
+        return encodeAndSubmit(unit, (publishing, encoded) -> publishing.submit(encoded, unit));
     }
 
     @Override
     public @Nullable PendingOutcome trySubmit(WorkUnit unit) {
         VpnEpoch epoch = scope.vpn().epochOrNull();
-        if (epoch == null
-                || unit.isEmpty()
-                || !isSmall(unit)
-                || !epoch.core().intake().hasAmpleRoom()) {
-            return null;
-        }
-        WorkUnit marked = markIfSentBack(unit);
-        return encodeAndSubmit(marked, (publishing, encoded) -> publishing.submitAtOnce(encoded, marked));
+        return epoch != null
+                        && !unit.isEmpty()
+                        && isSmall(unit)
+                        && epoch.core().intake().hasAmpleRoom()
+                ? encodeAndSubmit(unit, (publishing, encoded) -> publishing.submitAtOnce(encoded, unit))
+                : null;
     }
 
     private static boolean isSmall(WorkUnit unit) {

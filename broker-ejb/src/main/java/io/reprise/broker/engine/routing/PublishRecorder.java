@@ -34,8 +34,8 @@ final class PublishRecorder {
         this.startNanos = messages == 0 ? 0 : System.nanoTime();
     }
 
-    String clientName() {
-        return client.name();
+    ClientCounters client() {
+        return client;
     }
 
     void settled(CommitOutcome outcome) {

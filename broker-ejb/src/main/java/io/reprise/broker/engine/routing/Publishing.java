@@ -96,7 +96,7 @@ public final class Publishing {
                                 .add(
                                         work.messages().get(0).message(),
                                         claim.endpointIds(),
-                                        work.publisher().name(),
+                                        work.recorder().client(),
                                         unit.isUnawaited())
                         : null;
         UnitOperation operation = new UnitOperation(work, unit, send, onDecided, acceptor, core.timeoutMillis());

@@ -40,7 +40,7 @@ class PollBudgetsTest {
         spend(remote("a", "one"));
 
         assertThat(poll(remote("b", "other")).isAllowed()).isFalse();
-        assertThat(budgets.polled(remote("b", "other"), new PollLoop(), "b"::equals, true, false)
+        assertThat(budgets.polled(remote("b", "other"), new PollLoop(), "b"::equals, true)
                         .isAllowed())
                 .isTrue();
     }
@@ -62,25 +62,6 @@ class PollBudgetsTest {
         }
 
         assertThat(waits).isBetween(950, 1_000);
-    }
-
-    @Test
-    void optionalWaitsMayTakeAFiftiethOfTheTimeAndLeaveTheOthersTheirBudget() {
-        Poller poller = local("a", "thread");
-        int waits = 0;
-
-        for (int step = 0; step < 10_000; step++) {
-            PollBudgets<String>.Wait wait = budgets.polled(poller, new PollLoop(), "a"::equals, false, true);
-            boolean isAllowed = wait.isAllowed();
-            pass(Duration.ofMillis(10));
-            if (isAllowed) {
-                wait.end(List.of());
-                waits++;
-            }
-            assertThat(poll(poller).isAllowed()).isTrue();
-        }
-
-        assertThat(waits).isBetween(220, 230);
     }
 
     @Test
@@ -145,7 +126,7 @@ class PollBudgetsTest {
     }
 
     private PollBudgets<String>.Wait poll(Poller poller) {
-        return budgets.polled(poller, new PollLoop(), poller.source()::equals, false, false);
+        return budgets.polled(poller, new PollLoop(), poller.source()::equals, false);
     }
 
     private static Poller local(String queue, Object thread) {

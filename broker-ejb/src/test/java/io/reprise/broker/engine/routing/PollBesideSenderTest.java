@@ -309,8 +309,10 @@ class PollBesideSenderTest {
     private static void sendAndPoll(Broker api, String name) {
         DeliverySession session = consumeNew(api, name);
         for (int i = 0; i < 30; i++) {
-            CompletableFuture.runAsync(() -> send(api, 1, message(name))).join();
-            assertThat(session.receiveNow()).as("poll %d of %s", i, name).isNotNull();
+            CompletableFuture.runAsync(() -> send(api, 2, message(name))).join();
+            assertThat(Stream.generate(session::receiveNow).limit(2))
+                    .as("round %d of %s", i, name)
+                    .doesNotContainNull();
         }
     }
 
@@ -325,10 +327,11 @@ class PollBesideSenderTest {
                                     .map(queue -> consumeNew(api, queue))
                                     .toList();
                             for (int i = 0; i < 30; i++) {
-                                send(api, 1, message(queues.get(i % 2)));
-                                assertThat(sessions.get(i % 2).receiveNow())
-                                        .as("poll %d of %s", i, name)
-                                        .isNotNull();
+                                send(api, 2, message(queues.get(i % 2)));
+                                assertThat(Stream.generate(sessions.get(i % 2)::receiveNow)
+                                                .limit(2))
+                                        .as("round %d of %s", i, name)
+                                        .doesNotContainNull();
                             }
                         },
                         task -> new Thread(task).start()))
@@ -386,13 +389,14 @@ class PollBesideSenderTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void eachPollSeesItsOwnThreadsSendBesideASteadySender(boolean timed) {
+    void eachLoopSeesItsOwnThreadsBurstBesideASteadySender(boolean timed) {
         Consumer<Broker> test = api -> {
             DeliverySession session = consume(api);
 
             whileSending(api, message(), () -> {
                 for (int i = 0; i < 20; i++) {
                     String own = "own " + i;
+                    send(api, 1, message());
                     send(api, 1, message().text(own));
                     assertThat(Stream.generate(() -> poll(session, timed))
                                     .takeWhile(Objects::nonNull)
@@ -416,10 +420,12 @@ class PollBesideSenderTest {
 
             whileSending(api, message("other"), () -> {
                 for (int i = 0; i < 6; i++) {
-                    CompletableFuture.runAsync(() -> send(api, 1, message())).join();
+                    CompletableFuture.runAsync(() -> send(api, 2, message())).join();
                     LockSupport.parkNanos(SLOW_DISK.toNanos() / 10);
 
-                    assertThat(poll(session, timed)).as("poll %d", i).isNotNull();
+                    assertThat(Stream.generate(() -> poll(session, timed)).limit(2))
+                            .as("round %d", i)
+                            .doesNotContainNull();
                 }
             });
         };

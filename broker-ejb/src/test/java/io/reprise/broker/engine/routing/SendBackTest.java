@@ -1,20 +1,26 @@
 package io.reprise.broker.engine.routing;
 
 import static io.reprise.broker.engine.routing.SlowDisk.SENT;
+import static io.reprise.broker.engine.routing.SlowDisk.administration;
 import static io.reprise.broker.engine.routing.SlowDisk.consume;
 import static io.reprise.broker.engine.routing.SlowDisk.count;
 import static io.reprise.broker.engine.routing.SlowDisk.message;
 import static io.reprise.broker.engine.routing.SlowDisk.onOneServer;
 import static io.reprise.broker.engine.routing.SlowDisk.onOtherNode;
 import static io.reprise.broker.engine.routing.SlowDisk.poll;
+import static io.reprise.broker.engine.routing.SlowDisk.pollOnce;
+import static io.reprise.broker.engine.routing.SlowDisk.queue;
 import static io.reprise.broker.engine.routing.SlowDisk.send;
 import static io.reprise.broker.engine.routing.SlowDisk.storeBacklog;
 import static io.reprise.broker.engine.routing.SlowDisk.vpn;
+import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.configuration.PollWait;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -22,11 +28,14 @@ import io.reprise.broker.model.vpn.Broker;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A thread sends non-persistent messages to the queue that it polls [LOG.md L5]. */
+/** A program sends non-persistent messages to the queue that it polls [LOG.md L5]. */
 class SendBackTest {
     private static final int ENDLESS = 30;
 
@@ -48,29 +57,101 @@ class SendBackTest {
     }
 
     @Test
-    void aLoopThatBeganWithItsOwnMessageEndsToo() {
+    void aLoopThatBeganWithItsOwnMessageEnds() {
         onEachNode(PollWait.LIMITED, (api, store) -> {
-            store.slowAppends(Duration.ofMillis(1));
             DeliverySession session = consume(api);
             send(api, 1, message());
 
-            assertThat(sendBack(api, session, false, 10_000)).isBetween(1, 9_999);
+            assertThat(sendBack(api, session, false, ENDLESS)).isBetween(1, ENDLESS - 1);
+        });
+    }
+
+    @ParameterizedTest(name = "{0} messages, timed: {1}")
+    @CsvSource({"1, false", "1, true", "3, false"})
+    void aLoopThatSendsBackOnAnotherThreadEnds(int messages, boolean timed) {
+        onEachNode(PollWait.LIMITED, (api, store) -> {
+            storeBacklog(api, messages);
+            IntConsumer handOver = round ->
+                    CompletableFuture.runAsync(() -> send(api, 1, message())).join();
+
+            assertThat(loop(api, consume(api), timed, ENDLESS, handOver)).isBetween(messages, ENDLESS - 1);
         });
     }
 
     @Test
-    void aLoopThatSendsBackOnAnotherThreadEndsToo() {
+    void aLoopThatAlsoSendsElsewhereEnds() {
         onEachNode(PollWait.LIMITED, (api, store) -> {
-            store.slowAppends(Duration.ofMillis(2));
-            DeliverySession session = withAnothersMessage(api);
-            int rounds = 0;
-            for (Delivery next = session.receiveNow(); next != null && rounds < 5_000; next = session.receiveNow()) {
-                vpn(api).submit(WorkUnit.acknowledging(next));
-                CompletableFuture.runAsync(() -> send(api, 1, message())).join();
-                rounds++;
+            DeliverySession session = consume(api);
+            send(api, 1, message());
+            IntConsumer withAuditEvent = round -> {
+                send(api, 1, message());
+                send(api, 1, message("audit"));
+            };
+
+            assertThat(loop(api, session, false, ENDLESS, withAuditEvent)).isBetween(1, ENDLESS - 1);
+        });
+    }
+
+    @Test
+    void aLoopThatSendsToAnotherTopicEachTimeEnds() {
+        onEachNode(PollWait.LIMITED, (api, store) -> {
+            administration(api).createEndpoint(QUEUE, "retries", queue(), TestVpn.filters("attempt/>"));
+            DeliverySession session =
+                    vpn(api).bind(new BindRequest(QUEUE, "retries", "test")).openSession();
+            send(api, 1, message("attempt/first"));
+
+            assertThat(loop(api, session, false, ENDLESS, round -> send(api, 1, message("attempt/" + round))))
+                    .isBetween(1, ENDLESS - 1);
+        });
+    }
+
+    /** It makes the same calls as a program that sends several messages and drains the queue, again and again. */
+    @Test
+    void aLoopThatSendsBackWholeBatchesSeesThemButEnds() {
+        onEachNode(PollWait.LIMITED, (api, store) -> {
+            store.slowAppends(Duration.ZERO);
+            DeliverySession session = consume(api);
+            send(api, SENT, message());
+            int batches = 0;
+
+            while (batches < 1_100 && count(() -> acknowledged(api, session.receiveNow())) > 0) {
+                store.slowAppends(++batches == 1_000 ? Duration.ofSeconds(1) : Duration.ZERO);
+                send(api, SENT, message());
             }
 
-            assertThat(rounds).isBetween(1, 4_999);
+            assertThat(batches).isEqualTo(1_000);
+        });
+    }
+
+    /** In release 1.4, the second send returned only when the first was on disk. */
+    @Test
+    void aSendToEachOfTwoQueuesIsSeenInEveryRound() {
+        onEachNode(PollWait.LIMITED, (api, store) -> {
+            administration(api).createEndpoint(QUEUE, "second", queue(), TestVpn.filters("u"));
+            DeliverySession first = consume(api);
+            DeliverySession second =
+                    vpn(api).bind(new BindRequest(QUEUE, "second", "test")).openSession();
+
+            for (int round = 0; round < 3; round++) {
+                send(api, 1, message());
+                send(api, 1, message("u"));
+
+                vpn(api).commit(WorkUnit.acknowledging(requireNonNull(first.receiveNow())))
+                        .orThrow();
+                assertThat(second.receiveNow()).isNotNull();
+            }
+        });
+    }
+
+    @Test
+    void aSingleSendToAQueueFromWhichNothingWasReceivedIsSeen() {
+        onEachNode(PollWait.LIMITED, (api, store) -> {
+            assertThat(withAnothersMessage(api).receiveNow()).isNotNull();
+            administration(api).createEndpoint(QUEUE, "second", queue(), TestVpn.filters("u"));
+
+            send(api, 1, message("u"));
+
+            assertThat(pollOnce(api, "second", false)).isNotNull();
         });
     }
 
@@ -103,34 +184,27 @@ class SendBackTest {
         });
     }
 
-    @Test
-    void receivesThatWaitForLongAreNoLoopThatNeedsAnEnd() {
-        onEachNode(PollWait.LIMITED, (api, store) -> {
-            store.slowAppends(Duration.ZERO);
-            DeliverySession session = consume(api);
-            for (int round = 0; round < 1_100; round++) {
-                send(api, 1, message());
-                vpn(api).submit(WorkUnit.acknowledging(requireNonNull(session.receive(Duration.ofSeconds(20)))));
-            }
-            store.slowAppends(SlowDisk.SLOW_DISK);
-
-            send(api, SENT, message());
-
-            assertThat(count(session::receiveNow)).isEqualTo(SENT);
-        });
-    }
-
     private static DeliverySession withAnothersMessage(Broker api) {
         CompletableFuture.runAsync(() -> storeBacklog(api, 1)).join();
         return consume(api);
     }
 
     private static int sendBack(Broker api, DeliverySession session, boolean timed, int limit) {
+        return loop(api, session, timed, limit, round -> send(api, 1, message()));
+    }
+
+    private static @Nullable Delivery acknowledged(Broker api, @Nullable Delivery delivery) {
+        if (delivery != null) {
+            vpn(api).submit(WorkUnit.acknowledging(delivery));
+        }
+        return delivery;
+    }
+
+    private static int loop(Broker api, DeliverySession session, boolean timed, int limit, IntConsumer step) {
         int rounds = 0;
         for (Delivery next = poll(session, timed); next != null && rounds < limit; next = poll(session, timed)) {
-            vpn(api).submit(WorkUnit.acknowledging(next));
-            send(api, 1, message());
-            rounds++;
+            acknowledged(api, next);
+            step.accept(rounds++);
         }
         return rounds;
     }

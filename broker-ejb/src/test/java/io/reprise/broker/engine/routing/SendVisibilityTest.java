@@ -287,14 +287,15 @@ class SendVisibilityTest {
     }
 
     @Test
-    void aBusyConsumerGetsItsOwnUrgentMessageFirst() {
+    void aBusyConsumerGetsItsOwnUrgentMessagesFirst() {
         onOneServer(api -> {
             DeliverySession session = consume(api);
             storeBacklog(api, 2);
             TestVpn.next(session);
 
-            send(api, 1, message().priority(9).text("urgent"));
+            send(api, 2, message().priority(9).text("urgent"));
 
+            assertThat(TestVpn.text(TestVpn.next(session))).isEqualTo("urgent");
             assertThat(TestVpn.text(TestVpn.next(session))).isEqualTo("urgent");
         });
     }
@@ -330,7 +331,7 @@ class SendVisibilityTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void noSendWaitsForAConsumerThatHasCaughtUp(boolean timed) {
-        onOneServer(api -> {
+        onOneServer(PollWait.ALWAYS, (api, store) -> {
             DeliverySession session = consume(api);
             // A send waits until the committer has finished the change that created the queue.
             storeBacklog(api, 1);

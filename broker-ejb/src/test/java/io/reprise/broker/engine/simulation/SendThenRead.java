@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -38,8 +39,7 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
 
     private static final int QUEUES_IN_A_ROUND = 12;
 
-    private static final int IDLE_POLLS = 8;
-    private static final int MAX_WORKER_WAITS = 500;
+    private static final int MAX_WORKER_WAITS = 100;
     private static final int MAX_SENT_BACK = 100;
 
     enum Reader {
@@ -50,6 +50,7 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
         ROUNDS_BESIDE_SENDER,
         WORKER_BESIDE_SENDER,
         POLL_AND_SEND_BACK,
+        POLL_AND_HAND_BACK,
         BROWSER,
         STATISTICS,
         PURGE
@@ -69,7 +70,8 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
         MessageVpn vpn = world.connect(node, false);
         try (TemporaryEndpoint queue = vpn.createTemporary(new TemporaryRequest.Queue())) {
             Message message = messageTo(queue.name());
-            boolean mustEnd = reader.name().endsWith("BESIDE_SENDER") || reader == Reader.POLL_AND_SEND_BACK;
+            boolean mustEnd =
+                    reader.name().endsWith("BESIDE_SENDER") || reader.name().endsWith("BACK");
             world.deployment.store().slowAppends(mustEnd ? SLOWER_DISK : SLOW_DISK);
             for (int i = 0; i < messages; i++) {
                 vpn.commit(WorkUnit.sending(message)).orThrow();
@@ -89,7 +91,8 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
             case BATCHES_BESIDE_SENDER -> pollBesideSender(vpn, queue, message, true);
             case ROUNDS_BESIDE_SENDER -> pollInRounds(vpn, queue);
             case WORKER_BESIDE_SENDER -> pollBetweenSteps(vpn, queue, message);
-            case POLL_AND_SEND_BACK -> pollAndSendBack(vpn, queue);
+            case POLL_AND_SEND_BACK -> pollAndSendBack(vpn, queue, Runnable::run);
+            case POLL_AND_HAND_BACK -> pollAndSendBack(vpn, queue, task -> new Thread(task).start());
             case BROWSER -> count(vpn.browse(EndpointKind.QUEUE, queue, "")::next);
             case STATISTICS ->
                 vpn.endpoints().endpointStatistics(EndpointKind.QUEUE, queue).totalMsgCount();
@@ -175,8 +178,6 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
             long seen = count(session::takeNow);
             int waits = 0;
             do {
-                // It is idle more than once, because a stall of the machine counts as a pause.
-                IntStream.range(0, waits % 50 == 0 ? IDLE_POLLS : 0).forEach(step -> session.takeNow());
                 Violation.check(waits++ < MAX_WORKER_WAITS, "work between polls", "each poll waited for its send");
                 sendOnOtherThread(vpn, message, 1);
             } while (session.takeNow() != null);
@@ -191,18 +192,21 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
         }
     }
 
-    /** After its own messages, the thread gets another's, which it keeps sending back. That loop must end. */
-    private static long pollAndSendBack(MessageVpn vpn, String queue) {
+    /** The loop gets its own messages, and keeps sending a changed one back on the given thread. It must end. */
+    private long pollAndSendBack(MessageVpn vpn, String queue, Executor sender) {
         try (Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, queue, "reader"));
                 DeliverySession session = flow.openSession()) {
-            long seen = count(session::takeNow);
-            sendOnOtherThread(vpn, messageTo(queue).withBody(new byte[] {'x'}), 1);
             int rounds = 0;
-            for (Delivery next = session.takeNow(); next != null; next = session.takeNow()) {
+            while (session.takeNow() != null) {
                 Violation.check(++rounds < MAX_SENT_BACK, "end of a loop of polls", "it got what it sent back");
-                vpn.commit(WorkUnit.sending(next.message())).orThrow();
+                if (rounds >= messages) {
+                    Message changed = messageTo(queue).withBody(new byte[rounds]);
+                    CompletableFuture.runAsync(
+                                    () -> vpn.commit(WorkUnit.sending(changed)).orThrow(), sender)
+                            .join();
+                }
             }
-            return rounds > 0 ? seen : 0;
+            return Math.min(rounds, messages);
         }
     }
 

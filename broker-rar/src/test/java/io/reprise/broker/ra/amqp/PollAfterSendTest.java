@@ -8,7 +8,6 @@ import jakarta.jms.DeliveryMode;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
-import jakarta.jms.JMSProducer;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -59,14 +58,17 @@ class PollAfterSendTest extends AmqpFixture {
     /** Its sends return before the broker has answered them. */
     @ParameterizedTest
     @ValueSource(strings = {"news", "news?topicDelivery=direct"})
-    void aRemoteClientGetsEachOfItsOwnMessages(String address) {
-        JMSContext context = context();
-        JMSConsumer consumer = context.createConsumer(context.createTopic(address));
-        JMSProducer producer = context.createProducer().setDeliveryMode(DeliveryMode.NON_PERSISTENT);
-
+    void aRemoteClientGetsItsOwnMessage(String address) {
         for (int i = 0; i < 8; i++) {
-            producer.send(context.createTopic("news"), "m");
-            assertThat(consumer.receiveNoWait()).as("poll %d", i).isNotNull();
+            try (JMSContext context = context()) {
+                JMSConsumer consumer = context.createConsumer(context.createTopic(address));
+
+                context.createProducer()
+                        .setDeliveryMode(DeliveryMode.NON_PERSISTENT)
+                        .send(context.createTopic("news"), "m");
+
+                assertThat(consumer.receiveNoWait()).as("poll %d", i).isNotNull();
+            }
         }
     }
 

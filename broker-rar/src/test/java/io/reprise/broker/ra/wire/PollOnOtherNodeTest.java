@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -64,7 +65,7 @@ class PollOnOtherNodeTest {
 
     /** The remote client uses up its budget, which such a thread must not share. */
     @Test
-    void aThreadWithTwoContextsSeesAnotherThreadsSendBesideARemotePoller() {
+    void aThreadWithTwoContextsSeesAnotherThreadsSendsBesideARemotePoller() {
         JMSContext remote = nodes.closedLater(nodes.amqp(0, "").createContext(JMSContext.DUPS_OK_ACKNOWLEDGE));
         JMSConsumer busy = remote.createConsumer(remote.createTopic("busy"));
         JMSContext context = local();
@@ -79,12 +80,14 @@ class PollOnOtherNodeTest {
                         .outlast(() -> {
                             for (int i = 0; i < 30; i++) {
                                 assertThat(idle.receiveNoWait()).isNull();
-                                CompletableFuture.runAsync(() -> send(sender, "news"))
+                                CompletableFuture.runAsync(
+                                                () -> Stream.of("news", "news").forEach(topic -> send(sender, topic)))
                                         .join();
 
-                                assertThat(consumer.receiveNoWait())
-                                        .as("poll %d", i)
-                                        .isNotNull();
+                                assertThat(Stream.generate(consumer::receiveNoWait)
+                                                .limit(2))
+                                        .as("round %d", i)
+                                        .doesNotContainNull();
                             }
                         }));
 

@@ -41,13 +41,19 @@ class RemotePollLoopTest {
 
     @ParameterizedTest(name = "{0} on node {1}, with a buffer: {2}")
     @MethodSource("clients")
-    void eachPollSeesASenderThatWaitsForIt(Protocol protocol, int node, boolean buffers) {
+    void eachPollSeesTheBurstsOfASenderThatWaitsForIt(Protocol protocol, int node, boolean buffers) {
         JMSConsumer consumer = consume(protocol, node, buffers);
 
         for (int i = 0; i < 6; i++) {
             send(node);
+            send(node);
 
-            assertThat(consumer.receiveNoWait()).as("poll %d", i).isNotNull();
+            assertThat(consumer.receiveNoWait()).as("round %d", i).isNotNull();
+            assertThat(consumer.receiveNoWait()).as("round %d", i).isNotNull();
+            // An acknowledgement between the next two sends would count as a receive.
+            if (protocol == Protocol.AMQP) {
+                nodes.awaitEmptyQueue();
+            }
         }
     }
 
@@ -76,7 +82,7 @@ class RemotePollLoopTest {
     }
 
     @Test
-    void aCoreClientThatHasAcknowledgedOnlySomeMessagesSeesTheNext() {
+    void aCoreClientThatHasAcknowledgedOnlySomeMessagesSeesTheNextOnes() {
         JMSContext context =
                 nodes.closedLater(nodes.core(0, "&dupsOKBatchSize=5000").createContext(JMSContext.DUPS_OK_ACKNOWLEDGE));
         JMSConsumer consumer = context.createConsumer(context.createQueue("orders"));
@@ -86,6 +92,7 @@ class RemotePollLoopTest {
         consumer.receive();
         nodes.slowDownTheDisk(SLOW_DISK.multipliedBy(10));
 
+        send(0);
         send(0);
 
         assertThat(consumer.receiveNoWait()).isNotNull();

@@ -6,16 +6,19 @@ import io.reprise.broker.ra.fake.TwoNodes;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
+import jakarta.jms.JMSProducer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,8 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A loop that polls until it gets null, and sends non-persistent messages back to its queue, ends as it did in release 1.5. A client that sends and
- * receives in turn still sees each message. Node 0 owns the VPN.
+ * A loop that polls until it gets null, and sends non-persistent messages back to its queue, ends as it did in release 1.5. Several sends in a row
+ * are still seen. Node 0 owns the VPN.
  */
 @Tag("no-linked-rerun")
 @ParameterizedClass(name = "{0} on node {1}")
@@ -38,13 +41,14 @@ class SendBackLoopTest {
     @RegisterExtension
     final TwoNodes nodes = new TwoNodes(settings -> settings.withSendWait(Duration.ofDays(1)));
 
+    private final String client;
     private final int node;
     private final JMSContext context;
 
     SendBackLoopTest(String client, int node) {
+        this.client = client;
         this.node = node;
-        context = nodes.closedLater((client.equals("amqp") ? nodes.amqp(node, "") : nodes.local(node))
-                .createContext(JMSContext.DUPS_OK_ACKNOWLEDGE));
+        context = connect("", JMSContext.DUPS_OK_ACKNOWLEDGE);
     }
 
     @ParameterizedTest(name = "{0} messages, appending ''{1}''")
@@ -57,6 +61,61 @@ class SendBackLoopTest {
 
         send(consumer.receiveBody(String.class) + suffix);
         assertThat(sendBack(() -> poll(consumer), body -> body + suffix)).isLessThan(ENDLESS);
+    }
+
+    @ParameterizedTest(name = "{0} messages")
+    @ValueSource(ints = {1, 3})
+    void endsAlthoughItHasSentItsFirstMessagesItself(int messages) {
+        store(0);
+        JMSConsumer consumer = consumer();
+        IntStream.range(0, messages).forEach(i -> send("job " + i));
+
+        assertThat(sendBack(() -> poll(consumer), body -> body + "+")).isBetween(messages, ENDLESS - 1);
+    }
+
+    @ParameterizedTest(name = "audit first: {0}")
+    @ValueSource(booleans = {false, true})
+    void endsAlthoughItAlsoSendsToATopicFromWhichItHasOnceReceived(boolean isAuditFirst) {
+        JMSProducer producer = context.createProducer().setDeliveryMode(DeliveryMode.NON_PERSISTENT);
+        Runnable audit = () -> producer.send(context.createTopic("audit"), "failed");
+        try (JMSConsumer events = context.createConsumer(context.createTopic("audit"))) {
+            audit.run();
+            assertThat(events.receiveNoWait()).isNotNull();
+        }
+        store(3);
+        JMSConsumer consumer = consumer();
+
+        int rounds = loop(() -> poll(consumer), body -> {
+            Runnable back = () -> send(body);
+            (isAuditFirst ? List.of(audit, back) : List.of(back, audit)).forEach(Runnable::run);
+        });
+
+        assertThat(rounds).isBetween(3, ENDLESS - 1);
+    }
+
+    @Test
+    void endsAlthoughItNeverAcknowledges() {
+        store(3);
+        JMSContext unacknowledged = connect("", JMSContext.CLIENT_ACKNOWLEDGE);
+        JMSConsumer consumer = unacknowledged.createConsumer(context.createQueue("orders"));
+
+        assertThat(loop(() -> poll(consumer), body -> send(unacknowledged, body)))
+                .isBetween(3, ENDLESS - 1);
+    }
+
+    @ParameterizedTest(name = "{0} messages, acknowledging: {1}")
+    @CsvSource({"1, true", "3, true", "3, false"})
+    void endsAlthoughAnotherConnectionAndThreadSendsBack(int messages, boolean acknowledges) {
+        store(messages);
+        JMSConsumer consumer = (acknowledges ? context : connect("", JMSContext.CLIENT_ACKNOWLEDGE))
+                .createConsumer(context.createQueue("orders"));
+        JMSContext other = connect("?jms.forceSyncSend=true", JMSContext.AUTO_ACKNOWLEDGE);
+
+        assertThat(loop(
+                        () -> poll(consumer),
+                        body -> CompletableFuture.runAsync(() -> send(other, body))
+                                .join()))
+                .isBetween(messages, ENDLESS - 1);
     }
 
     @ParameterizedTest(name = "appending ''{0}''")
@@ -83,23 +142,25 @@ class SendBackLoopTest {
             return first;
         };
 
-        assertThat(sendBack(pollBatch, body -> body)).isBetween(1, ENDLESS - 1);
+        assertThat(sendBack(pollBatch, body -> body + "+")).isBetween(1, ENDLESS - 1);
     }
 
+    /** Over AMQP, each round has its own connection, because a connection may send back all that it has received. */
     @ParameterizedTest(name = "{0} at a time, until null: {1}")
-    @CsvSource({"1, false", "1, true", "10, false", "10, true"})
-    void aClientThatSendsAndReceivesInTurnSeesEachMessage(int messages, boolean untilNull) {
-        store(1);
-        JMSConsumer consumer = consumer();
-        assertThat(receive(consumer, 2)).hasSize(1);
+    @CsvSource({"2, false", "2, true", "10, false", "10, true"})
+    void severalSendsInARowAreSeenInEveryRound(int messages, boolean untilNull) {
+        store(0);
+        List<String> bodies =
+                IntStream.range(0, messages).mapToObj(i -> "message " + i).toList();
 
         for (int round = 0; round < 4; round++) {
-            String prefix = "round " + round + ", message ";
-            List<String> bodies =
-                    IntStream.range(0, messages).mapToObj(i -> prefix + i).toList();
-            bodies.forEach(this::send);
+            try (JMSContext own = connect("", JMSContext.DUPS_OK_ACKNOWLEDGE)) {
+                JMSConsumer consumer = own.createConsumer(own.createQueue("orders"));
+                bodies.forEach(body -> send(own, body));
 
-            assertThat(receive(consumer, untilNull ? messages + 1 : messages)).isEqualTo(bodies);
+                assertThat(receive(consumer, untilNull ? messages + 1 : messages))
+                        .isEqualTo(bodies);
+            }
         }
     }
 
@@ -110,9 +171,13 @@ class SendBackLoopTest {
     }
 
     private int sendBack(Supplier<@Nullable String> poll, UnaryOperator<String> change) {
+        return loop(poll, body -> send(change.apply(body)));
+    }
+
+    private static int loop(Supplier<@Nullable String> poll, Consumer<String> step) {
         int rounds = 0;
         for (String body = poll.get(); body != null && rounds < ENDLESS; body = poll.get()) {
-            send(change.apply(body));
+            step.accept(body);
             rounds++;
         }
         return rounds;
@@ -133,7 +198,16 @@ class SendBackLoopTest {
         return context.createConsumer(context.createQueue("orders"));
     }
 
+    private JMSContext connect(String amqpQuery, int mode) {
+        return nodes.closedLater(
+                (client.equals("amqp") ? nodes.amqp(node, amqpQuery) : nodes.local(node)).createContext(mode));
+    }
+
     private void send(String body) {
+        send(context, body);
+    }
+
+    private static void send(JMSContext context, String body) {
         context.createProducer().setDeliveryMode(DeliveryMode.NON_PERSISTENT).send(context.createQueue("orders"), body);
     }
 }

@@ -167,7 +167,7 @@ class RollingUpgradeIT {
     /** The old owner makes no poll wait. It gets a credit of zero, and during the longest run of sends a probe that no reader has asked for. */
     private void assertNewNodePollsItsOwnSends() throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(
-                        second.server().httpUri().resolve("/orders/poll?count=1&count=10&count=300&count=1"))
+                        second.server().httpUri().resolve("/orders/poll?count=1&count=10&count=300&count=2"))
                 .timeout(LIMIT)
                 .POST(BodyPublishers.noBody())
                 .build();
@@ -175,7 +175,7 @@ class RollingUpgradeIT {
                         .send(request, BodyHandlers.ofString())
                         .body()
                         .lines())
-                .containsExactly("1 1", "10 10", "300 300", "1 1");
+                .containsExactly("1 1", "10 10", "300 300", "2 2");
     }
 
     private void assertOldNodeReadsHalfAnEmoji() throws IOException {

@@ -2,7 +2,6 @@ package io.reprise.broker.engine.cluster.delivery;
 
 import io.reprise.broker.engine.cluster.SendBarrier;
 import io.reprise.broker.engine.cluster.delivery.SessionInbox.Arrival;
-import io.reprise.broker.engine.deliver.SendBacks;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
@@ -166,7 +165,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         if (next != null) {
             servedReceive = start;
         }
-        return received(start.getAsLong(), Receive.isPoll(timedOut), next);
+        return received(next);
     }
 
     private @Nullable Delivery takeLastIfAnswered() {
@@ -194,17 +193,11 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         return flow.ownSends.await(startNanos, latestMessageId);
     }
 
-    private @Nullable Delivery received(long startNanos, boolean isPoll, @Nullable Delivery taken) {
+    private @Nullable Delivery received(@Nullable Delivery taken) {
         if (taken != null) {
             latestMessageId = taken.message().messageId();
-        }
-        if (isClientThread()) {
-            SendBacks sendBacks = SendBarrier.of(owner.link()).sendBacks();
-            if (taken == null) {
-                sendBacks.gotNull(Thread.currentThread(), flow.request.endpointName());
-            } else {
-                sendBacks.received(
-                        Thread.currentThread(), flow.request.endpointName(), taken.message(), startNanos, isPoll);
+            if (isClientThread()) {
+                SendBarrier.of(owner.link()).sendBacks().received(flow.request.endpointName(), taken.message());
             }
         }
         return taken;
@@ -270,7 +263,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         if (next == null && hasWaitedForOwnSends(startNanos)) {
             next = takeFromOwner(Duration.ofNanos(1), 0);
         }
-        return received(startNanos, SendBacks.isPoll(timeout), next);
+        return received(next);
     }
 
     /** The owner knows which sends concern the endpoint. After a time-out it is asked once more, if this node has sent lately. */

@@ -45,7 +45,10 @@ final class OwnSends {
         Thread thread = Thread.currentThread();
         List<? extends ReturnedSend> own =
                 barrier.unseen(startNanos, latestMessageId, send -> send.isOf(thread) && mayArrive(send.message()));
-        if (own.isEmpty()) {
+        // The owner decides about a single message that may have been sent back under another topic.
+        if (own.isEmpty()
+                || (own.size() == 1
+                        && barrier.sendBacks().isNewTopic(own.get(0).message().topic()))) {
             return false;
         }
         CompletableFuture<Predicate<Message>> read = filter();

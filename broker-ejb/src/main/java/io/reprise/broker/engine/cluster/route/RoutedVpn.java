@@ -72,12 +72,14 @@ record RoutedVpn(
                 whole -> vpn.sends().submit(new SendRequest(Step.COMMIT, caller, clientName, null, whole), local));
     }
 
-    /** The owner does this for its own threads and for all remote clients, whose messages have an origin. */
+    /** The owner does this for its own threads and for all remote clients. */
     private WorkUnit markIfSentBack(WorkUnit unit) {
-        return !unit.publishes().isEmpty()
-                        && unit.publishes().get(0).origin() == null
+        return unit.isAnsweredAtAdmission()
                         && vpn.route().target() instanceof Target.Remote owner
-                ? SendBarrier.of(owner.link()).sendBacks().mark(Thread.currentThread(), unit)
+                        && SendBarrier.of(owner.link())
+                                .sendBacks()
+                                .sendsBack(unit.publishes().get(0).topic())
+                ? unit.withPublishes(unit.publishes()).unawaited()
                 : unit;
     }
 

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +57,7 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     private long confirmedNanos = System.nanoTime();
 
     private final class Send extends ReturnedSend {
-        Send(Message headers, String clientName, long senderThreadId, boolean isSentBack) {
+        Send(Message headers, String clientName, long senderThreadId, BooleanSupplier isSentBack) {
             super(headers, clientName, senderThreadId, isSentBack);
         }
 
@@ -74,15 +75,15 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     }
 
     /** Call it when the owner has admitted a send, before the sender is answered. Does not block. */
-    void admitted(SendRequest request, long senderThreadId) {
+    void admitted(SendRequest request, Thread sender) {
         Message headers = request.unit().publishes().get(0).withBody(NO_BODY);
         boolean needsProbe;
         synchronized (this) {
             Send send = new Send(
                     headers,
                     Objects.requireNonNullElse(request.clientName(), ""),
-                    senderThreadId,
-                    request.unit().isUnawaited());
+                    sender.getId(),
+                    request.unit().isUnawaited() ? sendBacks.untilNextBurst(sender) : () -> false);
             sends.add(send);
             latestAdmittedNanos = send.nanos();
             if (unprobedSinceNanos == null) {

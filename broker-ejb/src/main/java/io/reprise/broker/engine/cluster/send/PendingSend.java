@@ -26,7 +26,7 @@ final class PendingSend implements PendingOutcomeSpi {
 
     final SendRequest request;
     final long createdNanos = System.nanoTime();
-    private final long senderThreadId = Thread.currentThread().getId();
+    private final Thread sender = Thread.currentThread();
     private final VpnSpi local;
     private final List<LinkedDelivery> acknowledged;
     private final CompletableFuture<CommitOutcome> outcome = new CompletableFuture<>();
@@ -64,7 +64,7 @@ final class PendingSend implements PendingOutcomeSpi {
 
     private CommitOutcome noteIfAdmitted(CommitOutcome outcome, Link link) {
         if (outcome instanceof CommitOutcome.Admitted) {
-            link.handler(AdmittedSends.class).admitted(request, senderThreadId);
+            link.handler(AdmittedSends.class).admitted(request, sender);
         }
         return outcome;
     }

@@ -2,14 +2,15 @@ package io.reprise.broker.model.spi.consumer;
 
 import io.reprise.broker.model.delivery.Delivery;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A consumer's {@link Receive}s since the last one that got nothing. Each waits for the non-persistent sends that have returned [LOG.md L5]. A
  * steady sender always has one on its way to the disk, so a program that receives until it gets null would never finish. A receive that waits only for
- * sends made during its loop may therefore <em>look</em> for a further send, and returns null if it sees one. Used by the receiving thread. Times are in
- * {@link System#nanoTime}.
+ * sends made during its loop may therefore <em>look</em> for a further send, and returns null if it sees one. A program may also send each message back, in any way, and then only the null ends its
+ * loop; see {@link #mayBeSendingBack}. Used by the receiving thread, except for {@link #acknowledged}. Times are in {@link System#nanoTime}.
  */
 public final class PollLoop {
     /** A look delays a sender that waits for this consumer, so looks become rarer until they are this many waits apart. */
@@ -20,14 +21,6 @@ public final class PollLoop {
 
     private static final int WAITS_FOR_A_LONG_LOOK = 8;
     private static final int LATE_WAITS_TO_SEEM_BUSY = 32;
-
-    /** More than a test makes that checks for an empty queue before and after each of its steps. */
-    private static final int NULLS_IN_VAIN = 8;
-
-    private static final int MAX_SINGLE_WAITS = 1_000;
-
-    /** A consumer that has so many without a pause is no test either, even if it gets messages in between. */
-    private static final int NULLS_OF_A_BUSY_WORKER = 1_000;
 
     /** A longer pause of the consumer begins a new loop, and no look lasts longer. */
     private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
@@ -63,15 +56,16 @@ public final class PollLoop {
     private long servedStartNanos;
 
     private long servedInSession;
-    private long nullsInARow;
-    private long nullsSincePause;
-    private long singleWaits;
-    private boolean hasPolledInVain;
-    private long latestStartNanos;
     private @Nullable String latestMessageId;
 
     /** When the consumer last got a message or began to wait for one that was sent. */
     private long activeNanos;
+
+    /** When the program last received a message; null if it has not, or if one has been pushed to it since. */
+    private volatile @Nullable Long receivedNanos;
+
+    /** When it first did so in this loop. */
+    private volatile @Nullable Long firstReceivedNanos;
 
     public PollLoop() {
         this(System::nanoTime);
@@ -108,14 +102,30 @@ public final class PollLoop {
         return looks;
     }
 
-    /** Counts a wait for a single send, and returns whether it must end the loop instead. The program may be sending its messages back on another thread. */
-    public boolean seemsEndless(long startNanos) {
-        return startNanos != servedStartNanos && ++singleWaits % MAX_SINGLE_WAITS == 0;
+    /**
+     * Returns whether a receive that has found nothing must not wait for these sends, because the program may have made one for each message that it
+     * received. That is so if only the last of them has followed its latest receive, and any others can belong to earlier receives of this loop.
+     *
+     * @param sendNanos when each began, oldest first; not empty
+     * @param areRemote whether remote clients made them. They can then reach the broker after later receives
+     */
+    public boolean mayBeSendingBack(long[] sendNanos, boolean areRemote) {
+        Long first = firstReceivedNanos;
+        Long latest = receivedNanos;
+        boolean fitLoop = first != null && sendNanos[0] - first > 0 && sendNanos.length <= served;
+        long sinceLatest = latest == null
+                ? 0
+                : Arrays.stream(sendNanos).filter(nanos -> nanos - latest > 0).count();
+        return (sinceLatest == 1 && (sendNanos.length == 1 || fitLoop)) || (areRemote && fitLoop);
     }
 
-    /** Whether a receive has got a message since the last one that got nothing. */
-    public boolean isRunning() {
-        return isRunning;
+    /** Records that the program has received a message that was {@link #pushed} to it. Any thread may call it. */
+    public void acknowledged() {
+        long nowNanos = nanoTime.getAsLong();
+        receivedNanos = nowNanos;
+        if (firstReceivedNanos == null) {
+            firstReceivedNanos = nowNanos;
+        }
     }
 
     /** A sender that is much slower than the disk keeps a loop going only if the consumer is busy until just after each send. */
@@ -159,25 +169,18 @@ public final class PollLoop {
         long nowNanos = nanoTime.getAsLong();
         forgetAfterPause(nowNanos);
         countServed(nowNanos);
+        receivedNanos = null;
     }
 
     /** Records the result of a take, and returns it. {@code startNanos} is the start of its receive. */
     public <D extends Delivery> @Nullable D took(long startNanos, @Nullable D taken) {
-        if (hasPaused(startNanos)) {
-            hasPolledInVain = false;
-            nullsInARow = 0;
-            nullsSincePause = 0;
-        }
-        latestStartNanos = startNanos;
         if (taken != null) {
             beginUnlessRunning(startNanos);
             countServed(startNanos);
             servedInSession += startNanos == servedStartNanos ? 0 : 1;
             servedStartNanos = startNanos;
+            acknowledged();
         } else if (startNanos != servedStartNanos) {
-            nullsInARow++;
-            nullsSincePause++;
-            hasPolledInVain |= nullsInARow >= NULLS_IN_VAIN || nullsSincePause >= NULLS_OF_A_BUSY_WORKER;
             end();
             // To fetch the message that a look has left is not to be behind.
             awaitedSends = startNanos == lookStartNanos ? 1 : 0;
@@ -200,17 +203,7 @@ public final class PollLoop {
         return latestMessageId;
     }
 
-    /** Whether the consumer has gone on polling although it got nothing, and has not paused since. It probably has other work between its polls. */
-    public boolean isWorker(long startNanos) {
-        return hasPolledInVain && !hasPaused(startNanos);
-    }
-
-    private boolean hasPaused(long startNanos) {
-        return startNanos - latestStartNanos > MAX_PAUSE_NANOS;
-    }
-
     private void countServed(long startNanos) {
-        nullsInARow = 0;
         if (served++ == 0) {
             firstServedNanos = startNanos;
         }
@@ -238,8 +231,14 @@ public final class PollLoop {
 
     private void end() {
         isRunning = false;
+        firstReceivedNanos = null;
         served = 0;
         awaitedSends = 0;
+    }
+
+    /** Call it when a remote client's session ends. It may have got any number of messages with one receive, which the next session cannot send back. */
+    public void forgetFirstReceive() {
+        firstReceivedNanos = null;
     }
 
     /** Returns whether the endpoint's next session should use this, because its program may open one for each message or each loop. */
@@ -248,6 +247,6 @@ public final class PollLoop {
             end();
         }
         servedInSession = 0;
-        return isRunning || hasSeenSlowSender || nullsSincePause > 0;
+        return isRunning || hasSeenSlowSender || receivedNanos != null;
     }
 }

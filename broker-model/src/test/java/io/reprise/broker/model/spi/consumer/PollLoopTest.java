@@ -185,67 +185,67 @@ class PollLoopTest {
     }
 
     @Test
-    void outlivesOnlyASessionThatHasReceivedOnceOrHasJustGotNothing() {
-        looksIn(1, 5 * MILLISECOND, MILLISECOND);
-        assertThat(loop.outlivesSession()).isTrue();
-
-        looksIn(2, 5 * MILLISECOND, MILLISECOND);
+    void outlivesASessionThatHasReceivedButGoesOnOnlyAfterASingleMessage() {
+        loop.took(++nowNanos, null);
         assertThat(loop.outlivesSession()).isFalse();
 
         looksIn(1, 5 * MILLISECOND, MILLISECOND);
-        loop.took(++nowNanos, null);
+        assertThat(loop.outlivesSession()).isTrue();
+        assertThat(looksIn(2, 5 * MILLISECOND, MILLISECOND)).as("the same loop").containsExactly(1, 2);
+
         assertThat(loop.outlivesSession()).isTrue();
         assertThat(looksIn(4, 5 * MILLISECOND, MILLISECOND)).as("a new loop").containsExactly(2, 3);
     }
 
     @Test
-    void isAWorkerFromItsEighthNullInARowUntilItPauses() {
-        IntStream.range(0, 7).forEach(i -> loop.took(++nowNanos, null));
-        assertThat(loop.isWorker(nowNanos)).isFalse();
-
-        loop.took(++nowNanos, null);
-        looksIn(3, 900 * MILLISECOND, MILLISECOND);
-        assertThat(loop.isWorker(nowNanos)).isTrue();
-
-        nowNanos += 1_001 * MILLISECOND;
-        assertThat(loop.isWorker(nowNanos)).isFalse();
-        loop.took(nowNanos, MESSAGE);
-        assertThat(loop.isWorker(nowNanos)).isFalse();
-    }
-
-    @Test
-    void aConsumerThatIsNeverIdleIsAWorkerFromItsThousandthNull() {
-        for (int nulls = 0; nulls < 1_000; nulls++) {
-            assertThat(loop.isWorker(nowNanos)).isFalse();
-            loop.took(++nowNanos, MESSAGE);
-            loop.took(++nowNanos, null);
-        }
-        assertThat(loop.isWorker(nowNanos)).isTrue();
-
-        nowNanos += 1_001 * MILLISECOND;
-        loop.took(nowNanos, null);
-        assertThat(loop.isWorker(nowNanos)).isFalse();
-    }
-
-    /** A remote client's loop may go on after a null, if a pushed message has crossed its request. */
-    @Test
-    void everyThousandthWaitForASingleSendEndsTheLoopDespiteNullsInBetween() {
-        IntStream ends = IntStream.rangeClosed(1, 2_500).filter(wait -> {
-            loop.took(++nowNanos, wait % 10 == 0 ? null : MESSAGE);
-            return loop.seemsEndless(++nowNanos);
-        });
-
-        assertThat(ends).containsExactly(1_000, 2_000);
-    }
-
-    @Test
-    void aPauseBeginsTheCountOfNullsAnew() {
-        IntStream.range(0, 8).forEach(i -> loop.took(++nowNanos, null));
-
-        nowNanos += 1_001 * MILLISECOND;
+    void theOnlySendSinceAReceiveMayBeSentBackEvenAfterANullAndAPause() {
+        assertThat(maySendBack(++nowNanos)).as("before any receive").isFalse();
+        long earlierNanos = nowNanos;
+        loop.took(++nowNanos, MESSAGE);
+        nowNanos += 60_000 * MILLISECOND;
         loop.took(nowNanos, null);
 
-        assertThat(loop.isWorker(nowNanos)).isFalse();
+        assertThat(maySendBack(nowNanos + 1)).isTrue();
+        assertThat(maySendBack(nowNanos + 1, nowNanos + 2)).isFalse();
+        assertThat(maySendBack(earlierNanos)).isFalse();
+    }
+
+    @Test
+    void aLoopMaySendBackAsManyMessagesAsItHasReceived() {
+        loop.took(nowNanos = 10, MESSAGE);
+        loop.took(nowNanos = 20, MESSAGE);
+
+        assertThat(maySendBack(11, 21)).isTrue();
+        assertThat(maySendBack(11, 12, 21)).isFalse();
+        assertThat(maySendBack(9, 21)).as("from before the loop").isFalse();
+    }
+
+    @Test
+    void aRemoteClientsSendsMayArriveAfterLaterReceives() {
+        loop.took(nowNanos = 10, MESSAGE);
+        loop.took(nowNanos = 20, MESSAGE);
+        assertThat(maySendBack(21, 22)).isFalse();
+
+        assertThat(loop.mayBeSendingBack(new long[] {21, 22}, true)).isTrue();
+        assertThat(loop.mayBeSendingBack(new long[] {21, 22, 23}, true)).isFalse();
+
+        loop.took(nowNanos = 30, null);
+        assertThat(loop.mayBeSendingBack(new long[] {31, 32}, true)).isFalse();
+    }
+
+    @Test
+    void aPushedMessageIsReceivedWhenItIsAcknowledged() {
+        loop.took(++nowNanos, MESSAGE);
+        loop.pushed();
+        assertThat(maySendBack(++nowNanos)).isFalse();
+
+        loop.acknowledged();
+
+        assertThat(maySendBack(++nowNanos)).isTrue();
+    }
+
+    private boolean maySendBack(long... sendNanos) {
+        return loop.mayBeSendingBack(sendNanos, false);
     }
 
     /** A whole loop: it gets stored messages, and then finds sends on their way. */
