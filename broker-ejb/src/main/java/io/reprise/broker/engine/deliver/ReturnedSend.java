@@ -1,22 +1,22 @@
 package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.model.message.Message;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** A non-persistent send that may have returned to its sender, and whose message a reader may not see yet [LOG.md L5]. Thread-safe. */
 public abstract class ReturnedSend {
     private final Message message;
     private final String clientName;
     private final long senderThreadId;
-    private final BooleanSupplier isSentBack;
+    private final Supplier<SendKind> kind;
     private final long nanos = System.nanoTime();
 
     /** Create it before the send returns. The message needs no body. */
-    protected ReturnedSend(Message message, String clientName, long senderThreadId, BooleanSupplier isSentBack) {
+    protected ReturnedSend(Message message, String clientName, long senderThreadId, Supplier<SendKind> kind) {
         this.message = message;
         this.clientName = clientName;
         this.senderThreadId = senderThreadId;
-        this.isSentBack = isSentBack;
+        this.kind = kind;
     }
 
     public final Message message() {
@@ -28,9 +28,8 @@ public abstract class ReturnedSend {
         return nanos;
     }
 
-    /** See {@link SendBacks}. */
-    public final boolean isSentBack() {
-        return isSentBack.getAsBoolean();
+    final SendKind kind() {
+        return kind.get();
     }
 
     /** Only a remote client's messages have an origin. */

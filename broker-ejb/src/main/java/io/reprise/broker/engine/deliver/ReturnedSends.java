@@ -77,7 +77,7 @@ public final class ReturnedSends<S extends ReturnedSend> {
 
     /** Like {@link #before}, for a receive. It does not wait for what a client has {@linkplain SendBacks sent back}. */
     public List<S> awaitedBefore(long startNanos, Predicate<S> filter) {
-        return before(startNanos, send -> !send.isSentBack() && filter.test(send));
+        return before(startNanos, send -> send.kind() != SendKind.SENT_BACK && filter.test(send));
     }
 
     /** The same for a receive that has found nothing. Its program may be sending messages back through another client. */
@@ -85,10 +85,11 @@ public final class ReturnedSends<S extends ReturnedSend> {
         List<S> found = awaitedBefore(startNanos, filter);
         return pollWait == PollWait.LIMITED
                         && !found.isEmpty()
+                        && found.stream().allMatch(send -> send.kind() == SendKind.ORDINARY)
                         && loop.mayBeSendingBack(
                                 found.stream().mapToLong(S::nanos).toArray(),
                                 found.stream().allMatch(ReturnedSend::isRemote))
-                        && isLatest(found.get(found.size() - 1), startNanos)
+                        && (loop.hasReceivedSinceNull() || isLatest(found.get(found.size() - 1), startNanos))
                 ? List.of()
                 : found;
     }
@@ -126,7 +127,7 @@ public final class ReturnedSends<S extends ReturnedSend> {
         return !goesOn;
     }
 
-    /** Whether no other send has followed this one. In release 1.4, any other would have waited for its commit. */
+    /** Whether no other send has followed this one. In release 1.4, another usually waited for its commit. */
     private boolean isLatest(S send, long startNanos) {
         return sends.stream().noneMatch(other -> other.nanos() - send.nanos() > 0 && other.nanos() - startNanos <= 0);
     }

@@ -4,11 +4,12 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.engine.configuration.PollWait;
+import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,10 +29,15 @@ public final class SendBacks {
         this.isEnabled = pollWait == PollWait.LIMITED;
     }
 
-    /** Records a message that the calling thread has received. */
-    public void received(String endpoint, Message message) {
-        if (isEnabled) {
-            threads.get(Thread.currentThread(), first -> new ThreadSendBacks()).received(endpoint, message.topic());
+    /** Records the result of the calling thread's receive. */
+    public void received(String endpoint, @Nullable Delivery taken) {
+        if (!isEnabled) {
+            return;
+        }
+        if (taken == null) {
+            ofCallingThread().gotNull(endpoint);
+        } else {
+            ofCallingThread().received(endpoint, taken.message().topic());
         }
     }
 
@@ -39,38 +45,46 @@ public final class SendBacks {
         return remoteClients.get(remoteClient, first -> new RemoteSendBacks());
     }
 
-    /** Records a non-persistent send on the VPN's owner, and on its sender's thread. Returns a condition that holds while the send counts as sent back. */
-    BooleanSupplier classify(ClientCounters client, Message message) {
-        ThreadSendBacks thread = ofCallingThread();
-        if (thread != null) {
-            return thread.sendsBack(message.topic()) ? thread.untilNextBurst() : () -> false;
+    /** Records a non-persistent send on the VPN's owner, and on its sender's thread. Its kind may change until it is stored. */
+    Supplier<SendKind> classify(ClientCounters client, Message message) {
+        if (!isEnabled) {
+            return () -> SendKind.ORDINARY;
         }
-        // Only a remote client's messages have an origin.
-        return isEnabled && message.origin() != null && of(client).sendsBack(message.topic())
-                ? () -> true
-                : () -> false;
+        if (isOfCallingThread(message)) {
+            return ofCallingThread().sent(message.topic());
+        }
+        return of(client).sendsBack(message.topic()) ? () -> SendKind.SENT_BACK : () -> SendKind.ORDINARY;
     }
 
-    /** Records the calling thread's non-persistent send on another node, and returns whether it is sent back. */
-    public boolean sendsBack(TopicName destination) {
-        ThreadSendBacks thread = ofCallingThread();
-        return thread != null && thread.sendsBack(destination);
+    /** Records a non-persistent send on another node, and returns whether the calling thread sends it back. */
+    public boolean sendsBack(Message message) {
+        return isEnabled
+                && isOfCallingThread(message)
+                && ofCallingThread().sent(message.topic()).get() == SendKind.SENT_BACK;
     }
 
-    /** Returns a condition that holds while the send that the thread has just {@linkplain #sendsBack sent back} counts as that. */
-    public BooleanSupplier untilNextBurst(Thread sender) {
+    /** Returns the kind of the send that the thread has last passed to {@link #sendsBack}. */
+    public Supplier<SendKind> latestOf(Thread sender) {
         ThreadSendBacks thread = threads.getIfPresent(sender);
-        return thread == null ? () -> true : thread.untilNextBurst();
+        return thread == null ? () -> SendKind.ORDINARY : thread.latest();
     }
 
-    /** Whether the calling thread has received, but not lately from this topic. False for a queue. */
-    public boolean isNewTopic(TopicName destination) {
-        ThreadSendBacks thread = ofCallingThread();
-        return thread != null && !destination.isQueueTopic() && !thread.isSource(destination);
+    /** Whether the calling thread has received from this endpoint, but not from this topic. False for a queue. */
+    public boolean isNewTopic(String endpoint, TopicName destination) {
+        ThreadSendBacks thread = threads.getIfPresent(Thread.currentThread());
+        return thread != null
+                && !destination.isQueueTopic()
+                && thread.isSource(endpoint)
+                && !thread.isSource(destination);
     }
 
-    private @Nullable ThreadSendBacks ofCallingThread() {
-        return threads.getIfPresent(Thread.currentThread());
+    /** Only a remote client's messages have an origin, also when a thread has received one and sends it on. */
+    private boolean isOfCallingThread(Message message) {
+        return message.origin() == null || threads.getIfPresent(Thread.currentThread()) != null;
+    }
+
+    private ThreadSendBacks ofCallingThread() {
+        return threads.get(Thread.currentThread(), first -> new ThreadSendBacks());
     }
 
     /** Returns a queue's name, or else the topic. */

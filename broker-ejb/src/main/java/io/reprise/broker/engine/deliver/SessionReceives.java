@@ -33,8 +33,8 @@ final class SessionReceives {
             if (taken != null) {
                 remoteClient().delivered(endpoint(), taken.message().topic());
             }
-        } else if (taken != null && session.isOnClientThread()) {
-            sendBacks().received(endpoint(), taken.message());
+        } else if (session.isOnClientThread()) {
+            sendBacks().received(endpoint(), taken);
         }
         return loop().took(startNanos, taken);
     }

@@ -4,13 +4,15 @@ import io.reprise.broker.model.logging.RepeatedFailures;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The order of one thread's receives and non-persistent sends, for {@link SendBacks}. Its <em>sources</em> are the queues and topics from which it has
- * received since it last sent to one of them. Between two receives, one send to a source is sent back. Two or more are a <em>burst</em>, and are all
- * awaited. Sends to other destinations do not count. Used by that thread, except for {@link #untilNextBurst}.
+ * The order of one thread's receives and non-persistent sends, for {@link SendBacks}. A <em>round</em> is a run of receives and the sends that follow it.
+ * In a round, one send to each queue or topic from which the thread has received is sent back. A second send there makes a <em>burst</em>.
+ *
+ * <p>Release 1.4 also showed a send that sends to other destinations had followed, and release 1.5 did not. Programs rely on either. A send keeps the rule of
+ * 1.4 if the thread has sent to that destination before it received from it, because a loop begins with a receive. Used by that thread, except for {@link #latest}.
  */
 final class ThreadSendBacks {
     private static final System.Logger LOG = SafeLogger.of(ThreadSendBacks.class);
@@ -18,52 +20,124 @@ final class ThreadSendBacks {
     /** A loop that sends back whole batches makes the same calls as a program that sends bursts and drains them. It ends after so many. */
     private static final int MAX_BURSTS = 1_000;
 
-    private final Map<Object, Boolean> sources = SendBacks.newSources();
-    private final AtomicLong awaitedBursts = new AtomicLong();
-    private long sendsSinceReceive;
+    private static final long NEVER = -1;
+
+    private final Map<Object, Destination> destinations = SendBacks.newSources();
+    private volatile Mark latest = new Mark(SendKind.ORDINARY);
+    private long round;
+    private boolean hasSent;
+    private boolean isInBurst;
     private int bursts;
 
+    /** The round's first send that keeps the rule of release 1.4, and how many have followed it. */
+    private @Nullable Mark followed;
+
+    private long followers;
+
+    private static final class Mark implements Supplier<SendKind> {
+        volatile SendKind kind;
+
+        Mark(SendKind kind) {
+            this.kind = kind;
+        }
+
+        @Override
+        public SendKind get() {
+            return kind;
+        }
+    }
+
+    private static final class Destination {
+        final boolean beganWithSend;
+        long receivedInRound = NEVER;
+        long sentInRound = NEVER;
+
+        @Nullable
+        Mark latest;
+
+        Destination(boolean beganWithSend) {
+            this.beganWithSend = beganWithSend;
+        }
+    }
+
     void received(String endpoint, TopicName topic) {
-        if (sendsSinceReceive > 0) {
-            sendsSinceReceive = 0;
-            sources.clear();
+        beginRoundAfterSends();
+        destination(endpoint, false).receivedInRound = round;
+        destination(SendBacks.sourceOf(topic), false).receivedInRound = round;
+    }
+
+    void gotNull(String endpoint) {
+        if (hasSent && isSource(endpoint)) {
             bursts %= MAX_BURSTS;
+            beginRoundAfterSends();
         }
-        sources.put(endpoint, true);
-        sources.put(SendBacks.sourceOf(topic), true);
     }
 
-    boolean isSource(TopicName destination) {
-        return sources.containsKey(SendBacks.sourceOf(destination));
+    /** @param key see {@link SendBacks#sourceOf} */
+    boolean isSource(Object key) {
+        Destination known = destinations.get(key);
+        return known != null && known.receivedInRound != NEVER;
     }
 
-    /** Records a send, and returns whether it is sent back. */
-    boolean sendsBack(TopicName destination) {
-        if (!isSource(destination)) {
-            return false;
+    /** Records a send. Its kind changes if a burst follows. */
+    Supplier<SendKind> sent(TopicName topic) {
+        Destination target = destination(SendBacks.sourceOf(topic), true);
+        boolean isSource = target.receivedInRound != NEVER;
+        Mark mark = new Mark(isSource ? SendKind.SENT_BACK : SendKind.ORDINARY);
+        if (isSource && target.sentInRound == round && target.latest != null) {
+            markBurst(topic, target.latest, mark);
         }
-        if (++sendsSinceReceive == 2) {
-            beginBurst(destination);
+        // One send elsewhere may be a loop's audit event, which release 1.4 often stored together with the send before
+        // it.
+        if (followed != null && (++followers >= 2 || target.receivedInRound == round)) {
+            markBurst(topic, followed, isSource && target.beganWithSend ? mark : followed);
         }
-        return sendsSinceReceive == 1 || bursts == MAX_BURSTS;
+        if (followed == null && isSource && target.beganWithSend) {
+            followed = mark;
+        }
+        hasSent = true;
+        target.sentInRound = round;
+        target.latest = mark;
+        latest = mark;
+        return mark;
     }
 
-    /** Returns a condition that holds until the thread's next burst. Any thread may call both. */
-    BooleanSupplier untilNextBurst() {
-        long before = awaitedBursts.get();
-        return () -> awaitedBursts.get() == before;
+    /** Returns what {@link #sent} returned last. Any thread may call it. */
+    Supplier<SendKind> latest() {
+        return latest;
     }
 
-    private void beginBurst(TopicName destination) {
-        if (++bursts < MAX_BURSTS) {
-            awaitedBursts.incrementAndGet();
-            return;
+    private void markBurst(TopicName topic, Mark earlier, Mark later) {
+        if (!isInBurst && bursts < MAX_BURSTS && ++bursts == MAX_BURSTS) {
+            reportLoop(topic);
         }
+        isInBurst = true;
+        if (bursts < MAX_BURSTS) {
+            earlier.kind = SendKind.BURST;
+            later.kind = SendKind.BURST;
+        }
+    }
+
+    private static void reportLoop(TopicName topic) {
         LOG.log(
                 RepeatedFailures.level(System.Logger.Level.INFO, "bursts that may be sent back"),
-                "A thread has sent several non-persistent messages to where it receives from, " + MAX_BURSTS
-                        + " times, and last to '" + SendBacks.sourceOf(destination) + "'. It may be a loop that "
-                        + "sends its messages back, so polls do not wait for them this time. "
+                "A thread has received messages and then sent several non-persistent ones " + MAX_BURSTS
+                        + " times, last to '" + SendBacks.sourceOf(topic) + "'. It may be a loop that sends its "
+                        + "messages back, so polls do not wait for them until it has got null. "
                         + "See reprise.engine.pollWait.");
+    }
+
+    private void beginRoundAfterSends() {
+        if (hasSent) {
+            round++;
+            hasSent = false;
+            isInBurst = false;
+            followed = null;
+            followers = 0;
+        }
+    }
+
+    private Destination destination(Object key, boolean isSend) {
+        return destinations.computeIfAbsent(key, first -> new Destination(isSend));
     }
 }

@@ -11,9 +11,9 @@ import io.reprise.broker.model.work.Uninterruptibly;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The non-persistent sends that may have returned to their senders, but that the committer has not applied yet. Whatever begins after such
@@ -43,8 +43,8 @@ public final class UnappliedSends {
         private volatile long[] endpointIds;
         private volatile long answeredNanos = nanos();
 
-        private Send(Message message, long[] endpointIds, String clientName, BooleanSupplier isSentBack) {
-            super(message, clientName, Thread.currentThread().getId(), isSentBack);
+        private Send(Message message, long[] endpointIds, String clientName, Supplier<SendKind> kind) {
+            super(message, clientName, Thread.currentThread().getId(), kind);
             this.endpointIds = endpointIds;
         }
 
@@ -98,7 +98,10 @@ public final class UnappliedSends {
      */
     public Send add(Message message, long[] endpointIds, ClientCounters client, boolean isSentBack) {
         Send send = new Send(
-                message, endpointIds, client.name(), isSentBack ? () -> true : sendBacks.classify(client, message));
+                message,
+                endpointIds,
+                client.name(),
+                isSentBack ? () -> SendKind.SENT_BACK : sendBacks.classify(client, message));
         if (message.priority() != Message.DEFAULT_PRIORITY) {
             prioritized.incrementAndGet();
         }

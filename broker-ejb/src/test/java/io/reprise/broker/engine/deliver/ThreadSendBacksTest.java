@@ -1,97 +1,106 @@
 package io.reprise.broker.engine.deliver;
 
+import static io.reprise.broker.engine.deliver.SendKind.BURST;
+import static io.reprise.broker.engine.deliver.SendKind.ORDINARY;
+import static io.reprise.broker.engine.deliver.SendKind.SENT_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.topic.TopicName;
 import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ThreadSendBacksTest {
     private static final TopicName QUEUE = TopicName.queueTopic("q");
     private static final TopicName OTHER = TopicName.queueTopic("other");
+    private static final TopicName AUDIT = TopicName.of("audit");
 
     private final ThreadSendBacks thread = new ThreadSendBacks();
 
     @Test
     void sendsBackOneMessageHoweverManyItHasReceived() {
         receive("q", "q", "q");
+        assertThat(send(QUEUE)).containsExactly(SENT_BACK);
 
-        assertThat(send(3)).containsExactly(true, false, false);
+        receive("q", "q", "q");
+        assertThat(send(QUEUE, QUEUE, QUEUE)).containsExactly(BURST, BURST, BURST);
     }
 
     @Test
-    void aSendToASecondSourceWithdrawsTheFirst() {
+    void aThreadThatBeganByReceivingSendsBackOneToEachSourceWhateverFollows() {
         receive("other", "q");
-        assertThat(thread.sendsBack(QUEUE)).isTrue();
-        BooleanSupplier isSentBack = thread.untilNextBurst();
 
-        assertThat(thread.sendsBack(OTHER)).isFalse();
-
-        assertThat(isSentBack.getAsBoolean()).isFalse();
+        assertThat(send(QUEUE, OTHER, AUDIT, AUDIT)).containsExactly(SENT_BACK, SENT_BACK, ORDINARY, ORDINARY);
     }
 
     @Test
-    void sendsElsewhereDoNotCount() {
+    void aThreadThatBeganBySendingSendsBackOnlyWithAtMostOneSendElsewhere() {
+        assertThat(send(QUEUE, OTHER)).containsOnly(ORDINARY);
+
+        receive("q", "other");
+        assertThat(send(QUEUE, OTHER)).containsExactly(BURST, BURST);
         receive("q");
-        assertThat(thread.sendsBack(OTHER)).isFalse();
-        receive("reply");
-        assertThat(thread.sendsBack(QUEUE)).isTrue();
-        BooleanSupplier isSentBack = thread.untilNextBurst();
+        assertThat(send(QUEUE, AUDIT, AUDIT)).containsExactly(BURST, ORDINARY, ORDINARY);
+        receive("q");
+        assertThat(send(QUEUE, AUDIT)).containsExactly(SENT_BACK, ORDINARY);
+        receive("q");
+        assertThat(send(QUEUE, OTHER)).containsExactly(SENT_BACK, SENT_BACK);
+    }
 
-        assertThat(thread.sendsBack(TopicName.of("q"))).isFalse();
+    @ParameterizedTest(name = "a null from {0}")
+    @CsvSource({"q, SENT_BACK", "other, BURST"})
+    void aNullFromASourceEndsTheRound(String queue, SendKind next) {
+        receive("q");
+        send(QUEUE);
 
-        assertThat(isSentBack.getAsBoolean()).isTrue();
+        thread.gotNull(queue);
+
+        assertThat(send(QUEUE)).containsExactly(next);
     }
 
     @Test
-    void aReceiveAfterASendToASourceBeginsTheSourcesAnew() {
-        receive("other", "q");
-        send(1);
-
-        receive("q");
-
-        assertThat(thread.isSource(OTHER)).isFalse();
-    }
-
-    @ParameterizedTest(name = "to its topic: {0}")
-    @ValueSource(booleans = {false, true})
-    void aMessageFromATopicGoesBackToThatTopicOrToItsQueue(boolean toTopic) {
+    void aMessageFromATopicGoesBackToThatTopicOrToItsQueue() {
         thread.received("q", TopicName.of("t"));
 
-        assertThat(thread.sendsBack(toTopic ? TopicName.of("t") : QUEUE)).isTrue();
+        assertThat(send(TopicName.of("t"), QUEUE, TopicName.of("q"))).containsExactly(SENT_BACK, SENT_BACK, ORDINARY);
     }
 
     @Test
-    void remembersTheLatest32Sources() {
+    void remembersTheLatest32Destinations() {
         receive("q", "other", "q");
 
         IntStream.range(0, 31).forEach(i -> receive("q" + i));
 
-        assertThat(thread.isSource(QUEUE)).isTrue();
-        assertThat(thread.isSource(OTHER)).isFalse();
+        assertThat(thread.isSource("q")).isTrue();
+        assertThat(thread.isSource("other")).isFalse();
     }
 
     @Test
-    void everyThousandthBurstIsSentBackWhole() {
-        IntStream sentBack = IntStream.rangeClosed(1, 2_500).filter(burst -> {
+    void burstsAreSentBackFromTheThousandthUntilANullFollowsOne() {
+        IntStream sentBack = IntStream.rangeClosed(1, 2_002).filter(burst -> {
             receive("q");
-            return !send(3).contains(false);
+            boolean isSentBack = !send(QUEUE, QUEUE).contains(BURST);
+            if (burst == 1_002) {
+                thread.gotNull("q");
+            }
+            return isSentBack;
         });
 
-        assertThat(sentBack).containsExactly(1_000, 2_000);
+        assertThat(sentBack).containsExactly(1_000, 1_001, 1_002, 2_002);
     }
 
     private void receive(String... queues) {
         List.of(queues).forEach(queue -> thread.received(queue, TopicName.queueTopic(queue)));
     }
 
-    private List<Boolean> send(int messages) {
-        return IntStream.range(0, messages)
-                .mapToObj(i -> thread.sendsBack(QUEUE))
-                .toList();
+    /** Returns their kinds after the last of them. */
+    private List<SendKind> send(TopicName... destinations) {
+        List<Supplier<SendKind>> kinds =
+                Stream.of(destinations).map(thread::sent).toList();
+        return kinds.stream().map(Supplier::get).toList();
     }
 }

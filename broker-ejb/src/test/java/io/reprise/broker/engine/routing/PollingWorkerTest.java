@@ -67,6 +67,7 @@ class PollingWorkerTest {
     void stillSeesASendThatAnyOtherHasFollowed() {
         onEachNode((api, store) -> {
             DeliverySession session = worker(api);
+            pollInVain(session::receiveNow, 1);
 
             sendOnOtherThread(api, 1);
             CompletableFuture.runAsync(

@@ -93,6 +93,82 @@ class SendBackTest {
     }
 
     @Test
+    void aLoopThatSendsBackAndThenElsewhereOnAnotherThreadEnds() {
+        onEachNode(PollWait.LIMITED, (api, store) -> {
+            IntConsumer handOver = round -> CompletableFuture.runAsync(() -> {
+                        send(api, 1, message());
+                        send(api, 1, message("audit"));
+                    })
+                    .join();
+
+            assertThat(loop(api, withAnothersMessage(api), false, ENDLESS, handOver))
+                    .isBetween(1, ENDLESS - 1);
+        });
+    }
+
+    @Test
+    void aLoopThatAlsoTakesAndReturnsAPermitEnds() {
+        onEachNode(PollWait.LIMITED, (api, store) -> {
+            administration(api).createEndpoint(QUEUE, "permits", queue(), TestVpn.filters("permit"));
+            DeliverySession permits =
+                    vpn(api).bind(new BindRequest(QUEUE, "permits", "test")).openSession();
+            send(api, 1, message("permit"));
+            IntConsumer withPermit = round -> {
+                acknowledged(api, TestVpn.next(permits));
+                send(api, 1, message());
+                send(api, 1, message("permit"));
+            };
+
+            assertThat(loop(api, withAnothersMessage(api), false, ENDLESS, withPermit))
+                    .isBetween(1, ENDLESS - 1);
+        });
+    }
+
+    @Test
+    void aThreadThatPollsAfterEachSendWaitsForNone() {
+        onEachNode(PollWait.LIMITED, (api, store) -> {
+            DeliverySession session = withAnothersMessage(api);
+            assertThat(session.receiveNow()).isNotNull();
+            store.slowAppends(Duration.ofSeconds(1));
+
+            for (int step = 0; step < 3; step++) {
+                send(api, 1, message());
+
+                assertThat(session.receiveNow()).as("step %d", step).isNull();
+            }
+        });
+    }
+
+    /** Release 1.4 showed it in nine rounds of ten. */
+    @Test
+    void aSendThatSeveralOthersFollowIsSeenInEveryRound() {
+        onEachNode(PollWait.LIMITED, (api, store) -> {
+            DeliverySession session = consume(api);
+
+            for (int round = 0; round < 3; round++) {
+                send(api, 1, message());
+                send(api, 2, message("elsewhere"));
+
+                assertThat(session.receiveNow()).as("round %d", round).isNotNull();
+            }
+        });
+    }
+
+    @Test
+    void theLastOfSeveralSendsIsSeenByItsSelectorInEveryRound() {
+        onEachNode(PollWait.LIMITED, (api, store) -> {
+            DeliverySession red = consume(api, "colour = 'red'");
+
+            for (int round = 0; round < 3; round++) {
+                send(api, 1, message());
+                send(api, 1, message().property("colour", "red"));
+
+                assertThat(red.receiveNow()).as("round %d", round).isNotNull();
+            }
+        });
+    }
+
+    @Test
     void aLoopThatSendsToAnotherTopicEachTimeEnds() {
         onEachNode(PollWait.LIMITED, (api, store) -> {
             administration(api).createEndpoint(QUEUE, "retries", queue(), TestVpn.filters("attempt/>"));

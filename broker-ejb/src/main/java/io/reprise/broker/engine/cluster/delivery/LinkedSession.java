@@ -196,9 +196,9 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     private @Nullable Delivery received(@Nullable Delivery taken) {
         if (taken != null) {
             latestMessageId = taken.message().messageId();
-            if (isClientThread()) {
-                SendBarrier.of(owner.link()).sendBacks().received(flow.request.endpointName(), taken.message());
-            }
+        }
+        if (isClientThread()) {
+            SendBarrier.of(owner.link()).sendBacks().received(flow.request.endpointName(), taken);
         }
         return taken;
     }

@@ -48,7 +48,10 @@ final class OwnSends {
         // The owner decides about a single message that may have been sent back under another topic.
         if (own.isEmpty()
                 || (own.size() == 1
-                        && barrier.sendBacks().isNewTopic(own.get(0).message().topic()))) {
+                        && barrier.sendBacks()
+                                .isNewTopic(
+                                        flow.request.endpointName(),
+                                        own.get(0).message().topic()))) {
             return false;
         }
         CompletableFuture<Predicate<Message>> read = filter();

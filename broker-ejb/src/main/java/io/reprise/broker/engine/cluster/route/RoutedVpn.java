@@ -78,7 +78,7 @@ record RoutedVpn(
                         && vpn.route().target() instanceof Target.Remote owner
                         && SendBarrier.of(owner.link())
                                 .sendBacks()
-                                .sendsBack(unit.publishes().get(0).topic())
+                                .sendsBack(unit.publishes().get(0))
                 ? unit.withPublishes(unit.publishes()).unawaited()
                 : unit;
     }

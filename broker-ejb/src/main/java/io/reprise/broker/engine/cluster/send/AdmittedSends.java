@@ -11,6 +11,7 @@ import io.reprise.broker.engine.deliver.Poller;
 import io.reprise.broker.engine.deliver.ReturnedSend;
 import io.reprise.broker.engine.deliver.ReturnedSends;
 import io.reprise.broker.engine.deliver.SendBacks;
+import io.reprise.broker.engine.deliver.SendKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -21,8 +22,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,8 +58,8 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     private long confirmedNanos = System.nanoTime();
 
     private final class Send extends ReturnedSend {
-        Send(Message headers, String clientName, long senderThreadId, BooleanSupplier isSentBack) {
-            super(headers, clientName, senderThreadId, isSentBack);
+        Send(Message headers, String clientName, long senderThreadId, Supplier<SendKind> kind) {
+            super(headers, clientName, senderThreadId, kind);
         }
 
         @Override
@@ -83,7 +84,7 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
                     headers,
                     Objects.requireNonNullElse(request.clientName(), ""),
                     sender.getId(),
-                    request.unit().isUnawaited() ? sendBacks.untilNextBurst(sender) : () -> false);
+                    sendBacks.latestOf(sender));
             sends.add(send);
             latestAdmittedNanos = send.nanos();
             if (unprobedSinceNanos == null) {

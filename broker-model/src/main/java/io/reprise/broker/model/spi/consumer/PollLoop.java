@@ -119,6 +119,11 @@ public final class PollLoop {
         return (sinceLatest == 1 && (sendNanos.length == 1 || fitLoop)) || (areRemote && fitLoop);
     }
 
+    /** Whether the program has received a message in this loop. */
+    public boolean hasReceivedSinceNull() {
+        return firstReceivedNanos != null;
+    }
+
     /** Records that the program has received a message that was {@link #pushed} to it. Any thread may call it. */
     public void acknowledged() {
         long nowNanos = nanoTime.getAsLong();
