@@ -20,6 +20,9 @@ final class ThreadSendBacks {
     /** A loop that sends back whole batches makes the same calls as a program that sends bursts and drains them. It ends after so many. */
     private static final int MAX_BURSTS = 1_000;
 
+    /** How many bursts in a row are then sent back, because one may be stored before the loop's next poll. */
+    private static final int MAX_UNAWAITED_BURSTS = 10;
+
     private static final long NEVER = -1;
 
     private final Map<Object, Destination> destinations = SendBacks.newSources();
@@ -68,7 +71,7 @@ final class ThreadSendBacks {
 
     void gotNull(String endpoint) {
         if (hasSent && isSource(endpoint)) {
-            bursts %= MAX_BURSTS;
+            bursts = bursts < MAX_BURSTS ? bursts : 0;
             beginRoundAfterSends();
         }
     }
@@ -87,8 +90,7 @@ final class ThreadSendBacks {
         if (isSource && target.sentInRound == round && target.latest != null) {
             markBurst(topic, target.latest, mark);
         }
-        // One send elsewhere may be a loop's audit event, which release 1.4 often stored together with the send before
-        // it.
+        // One send elsewhere may be a loop's audit event. Release 1.4 often stored the two together.
         if (followed != null && (++followers >= 2 || target.receivedInRound == round)) {
             markBurst(topic, followed, isSource && target.beganWithSend ? mark : followed);
         }
@@ -108,7 +110,7 @@ final class ThreadSendBacks {
     }
 
     private void markBurst(TopicName topic, Mark earlier, Mark later) {
-        if (!isInBurst && bursts < MAX_BURSTS && ++bursts == MAX_BURSTS) {
+        if (!isInBurst && ++bursts == MAX_BURSTS) {
             reportLoop(topic);
         }
         isInBurst = true;
@@ -123,7 +125,7 @@ final class ThreadSendBacks {
                 RepeatedFailures.level(System.Logger.Level.INFO, "bursts that may be sent back"),
                 "A thread has received messages and then sent several non-persistent ones " + MAX_BURSTS
                         + " times, last to '" + SendBacks.sourceOf(topic) + "'. It may be a loop that sends its "
-                        + "messages back, so polls do not wait for them until it has got null. "
+                        + "messages back, so its next polls do not wait for them. "
                         + "See reprise.engine.pollWait.");
     }
 
@@ -132,6 +134,7 @@ final class ThreadSendBacks {
             round++;
             hasSent = false;
             isInBurst = false;
+            bursts %= MAX_BURSTS + MAX_UNAWAITED_BURSTS - 1;
             followed = null;
             followers = 0;
         }

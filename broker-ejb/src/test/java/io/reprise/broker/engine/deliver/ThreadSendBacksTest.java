@@ -93,6 +93,17 @@ class ThreadSendBacksTest {
         assertThat(sentBack).containsExactly(1_000, 1_001, 1_002, 2_002);
     }
 
+    /** A thread whose receives wait for long never gets null. */
+    @Test
+    void atMostTenBurstsInARowAreSentBack() {
+        IntStream sentBack = IntStream.rangeClosed(1, 1_500).filter(burst -> {
+            receive("q");
+            return !send(QUEUE, QUEUE).contains(BURST);
+        });
+
+        assertThat(sentBack).hasSize(10).startsWith(1_000);
+    }
+
     private void receive(String... queues) {
         List.of(queues).forEach(queue -> thread.received(queue, TopicName.queueTopic(queue)));
     }
