@@ -40,6 +40,7 @@ final class Operator {
             endpoint = dice.oneOf(dice.percent(50) ? Vpn.QUEUES : configuration.endpoints());
         }
         try {
+            replays.watchStarts();
             configuration.undoSome();
             switch (dice.below(20)) {
                 case 0, 1 -> replay();

@@ -1,6 +1,7 @@
 package io.reprise.broker.web.simulation;
 
 import io.reprise.broker.model.management.EndpointView;
+import io.reprise.broker.model.replay.LoggedMessage;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRange;
@@ -23,6 +24,8 @@ final class Replays {
         final long previewMillis = Journal.now();
         long startCount;
         long matchingMsgs;
+        long firstMsgId;
+        boolean hasSentFirstBatch;
         long discardsLeft = Long.MAX_VALUE;
     }
 
@@ -57,6 +60,7 @@ final class Replays {
                 dice.percent(25));
         Prediction prediction = new Prediction();
         prediction.startCount = vpn.replayStatus(endpoint).startCount() + 1;
+        long oldestId = oldestLoggedId();
         Optional<EndpointView> previewed = vpn.endpoint(endpoint);
         ReplayPreview preview = vpn.broker().replay().preview(vpn.administrator, Vpn.kind(endpoint), endpoint, request);
         round.journal.note("operator", "replays " + endpoint + " with " + request + " after " + preview);
@@ -68,6 +72,7 @@ final class Replays {
         if (range.firstMsgId() == preview.range().firstMsgId() && previewed.equals(vpn.endpoint(endpoint))) {
             prediction.discardsLeft = preview.discardedMsgs();
             prediction.matchingMsgs = request.keepBacklog() ? 0 : preview.matchingMsgs();
+            prediction.firstMsgId = Math.max(oldestId, range.firstMsgId());
             unchecked.put(endpoint, prediction);
         }
     }
@@ -91,6 +96,31 @@ final class Replays {
         vpn.run(administration -> administration.replayLog().trimOlderThan(before));
     }
 
+    /** The quota can trim the log before a replay's first batch too. Call it often, because a later trim must not excuse that replay. */
+    void watchStarts() {
+        Map.copyOf(unchecked).forEach((endpoint, prediction) -> {
+            if (prediction.hasSentFirstBatch || vpn.endpoint(endpoint).isEmpty()) {
+                return;
+            }
+            prediction.hasSentFirstBatch = vpn.replayStatus(endpoint).state() != ReplayState.INITIALIZING;
+            if (oldestLoggedId() > prediction.firstMsgId) {
+                round.journal.note("operator", "finds the log trimmed at the start of the replay of " + endpoint);
+                prediction.discardsLeft = Long.MAX_VALUE;
+                unchecked.remove(endpoint);
+            }
+        });
+    }
+
+    /** Returns 0 if there is none. */
+    private long oldestLoggedId() {
+        return vpn.call(administration -> administration.replayLogView().isEmpty()
+                ? 0L
+                : administration.replayLog().after(0, 1).stream()
+                        .mapToLong(LoggedMessage::msgId)
+                        .findFirst()
+                        .orElse(0));
+    }
+
     private <T> T interrupting(String endpoint, Supplier<T> request) {
         long fromMillis = Journal.now();
         try {
@@ -111,6 +141,7 @@ final class Replays {
 
     /** Checks the endpoint's last replay, if it has read its whole range. Call it before that replay's status is lost. */
     void checkLast(String endpoint) {
+        watchStarts();
         Prediction last = unchecked.remove(endpoint);
         ReplayStatus status = vpn.replayStatus(endpoint);
         boolean fed = status.state() == ReplayState.COMPLETE || status.state() == ReplayState.PENDING_COMPLETE;
