@@ -22,6 +22,7 @@ import io.reprise.broker.engine.configuration.PollWait;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.Latches;
 import io.reprise.broker.engine.fixture.SteadySender;
+import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
@@ -45,6 +46,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
@@ -268,31 +270,44 @@ class PollBesideSenderTest {
 
     @Test
     void aLoopOverManyQueuesEndsWithAnEmptyRoundBesideASteadySender() {
-        Consumer<Broker> test = api -> pollManyQueuesUntilARoundIsEmpty(api, name -> {
-            BindRequest request = new BindRequest(
-                    QUEUE, name, "test", "", Prefetch.INHERIT, RedeliveryOverride.NONE, List.of(), "session");
-            return vpn(api).bind(request).openSession()::receiveNow;
-        });
+        BiConsumer<Broker, InMemoryVpnStore> test =
+                (api, store) -> pollManyQueuesUntilARoundIsEmpty(api, store, name -> {
+                    BindRequest request = new BindRequest(
+                            QUEUE, name, "test", "", Prefetch.INHERIT, RedeliveryOverride.NONE, List.of(), "session");
+                    return vpn(api).bind(request).openSession()::receiveNow;
+                });
         onOneServer(test);
         onOtherNode(test);
     }
 
     /** No queue gets a second message while its first is on its way to the disk. */
     private static void pollManyQueuesUntilARoundIsEmpty(
-            Broker api, Function<String, Supplier<@Nullable Delivery>> pollOf) {
+            Broker api, InMemoryVpnStore store, Function<String, Supplier<@Nullable Delivery>> pollOf) {
         List<String> names = IntStream.range(0, 16).mapToObj(i -> "q" + i).toList();
         names.forEach(name -> administration(api).createEndpoint(QUEUE, name, queue(), TestVpn.filters(name)));
         List<Supplier<@Nullable Delivery>> polls = names.stream().map(pollOf).toList();
+        Supplier<@Nullable Delivery> round = () -> polls.stream()
+                .map(Supplier::get)
+                .filter(Objects::nonNull)
+                .reduce((first, second) -> second)
+                .orElse(null);
+        Duration commit = commitThatOutlasts(() -> count(round));
+        store.slowAppends(commit);
 
-        whileSending(
-                api,
-                index -> message(names.get(index % names.size())),
-                index -> {},
-                () -> count(() -> polls.stream()
-                        .map(Supplier::get)
-                        .filter(Objects::nonNull)
-                        .reduce((first, second) -> second)
-                        .orElse(null)));
+        new SteadySender(
+                        commit.dividedBy(4),
+                        STEADY_SENDS,
+                        index -> send(api, 1, message(names.get(index % names.size()))))
+                .outlast(() -> count(round));
+    }
+
+    /** Even if no poll waits, a round can be empty only if it fits between two commits. On a busy machine, that needs a slower disk. */
+    private static Duration commitThatOutlasts(Runnable round) {
+        int rounds = 10;
+        round.run();
+        long startNanos = System.nanoTime();
+        IntStream.range(0, rounds).forEach(i -> round.run());
+        return Duration.ofNanos(Math.max(SLOW_DISK.toNanos(), 3 * (System.nanoTime() - startNanos) / rounds));
     }
 
     /** Their waits overlap each other's sends for longer than a poller's budget. */
@@ -347,7 +362,8 @@ class PollBesideSenderTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aLoopOverManyQueuesEndsAlthoughEachPollHasItsOwnConsumer(boolean timed) {
-        Consumer<Broker> test = api -> pollManyQueuesUntilARoundIsEmpty(api, name -> () -> pollOnce(api, name, timed));
+        BiConsumer<Broker, InMemoryVpnStore> test =
+                (api, store) -> pollManyQueuesUntilARoundIsEmpty(api, store, name -> () -> pollOnce(api, name, timed));
         onOneServer(test);
         onOtherNode(test);
     }
