@@ -1,5 +1,8 @@
 package io.reprise.broker.engine.deliver;
 
+import static io.reprise.broker.engine.deliver.SendBacks.MAX_BATCHES;
+import static io.reprise.broker.engine.deliver.SendBacks.MAX_UNAWAITED_BATCHES;
+
 import io.reprise.broker.engine.configuration.PollWait;
 import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.work.Uninterruptibly;
@@ -83,13 +86,20 @@ public final class ReturnedSends<S extends ReturnedSend> {
     /** The same for a receive that has found nothing. Its program may be sending messages back through another client. */
     List<S> awaitedBefore(long startNanos, Predicate<S> filter, PollLoop loop) {
         List<S> found = awaitedBefore(startNanos, filter);
-        return pollWait == PollWait.LIMITED
-                        && !found.isEmpty()
-                        && found.stream().allMatch(send -> send.kind() == SendKind.ORDINARY)
-                        && loop.mayBeSendingBack(
+        if (pollWait != PollWait.LIMITED
+                || found.isEmpty()
+                || !found.stream().allMatch(send -> send.kind() == SendKind.ORDINARY)) {
+            return found;
+        }
+        S last = found.get(found.size() - 1);
+        if (loop.batchesInARow() % (MAX_BATCHES + MAX_UNAWAITED_BATCHES) >= MAX_BATCHES) {
+            SendBacks.reportLoop(last.message().topic());
+            return List.of();
+        }
+        return loop.mayBeSendingBack(
                                 found.stream().mapToLong(S::nanos).toArray(),
                                 found.stream().allMatch(ReturnedSend::isRemote))
-                        && (loop.hasReceivedSinceNull() || isLatest(found.get(found.size() - 1), startNanos))
+                        && (loop.hasReceivedSinceNull() || isLatest(last, startNanos))
                 ? List.of()
                 : found;
     }

@@ -5,6 +5,8 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.engine.configuration.PollWait;
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.logging.RepeatedFailures;
+import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.LinkedHashMap;
@@ -17,6 +19,13 @@ import org.jspecify.annotations.Nullable;
  * or the client's loop would never get null [LOG.md L5]. Each client has its entry for as long as its thread or its counters live. Thread-safe.
  */
 public final class SendBacks {
+    /** A loop that sends back whole batches makes the same calls as a program that sends bursts and drains them. It ends after so many. */
+    static final int MAX_BATCHES = 1_000;
+
+    /** For how many batches in a row no receive then waits, because one may be stored before the loop's next poll. */
+    static final int MAX_UNAWAITED_BATCHES = 10;
+
+    private static final System.Logger LOG = SafeLogger.of(SendBacks.class);
     private static final int MAX_SOURCES = 32;
 
     private final Cache<Thread, ThreadSendBacks> threads =
@@ -45,6 +54,15 @@ public final class SendBacks {
         return remoteClients.get(remoteClient, first -> new RemoteSendBacks());
     }
 
+    /** Reports that receives have stopped waiting after {@link #MAX_BATCHES}. */
+    static void reportLoop(TopicName destination) {
+        LOG.log(
+                RepeatedFailures.level(System.Logger.Level.INFO, "batches that may be sent back"),
+                "Receives and several non-persistent sends have alternated " + MAX_BATCHES + " times, last on '"
+                        + sourceOf(destination) + "'. That may be a loop that sends its messages back, "
+                        + "so the next polls do not wait for them. See reprise.engine.pollWait.");
+    }
+
     /** Records a non-persistent send on the VPN's owner, and on its sender's thread. Its kind may change until it is stored. */
     Supplier<SendKind> classify(ClientCounters client, Message message) {
         if (!isEnabled) {
@@ -56,17 +74,11 @@ public final class SendBacks {
         return of(client).sendsBack(message.topic()) ? () -> SendKind.SENT_BACK : () -> SendKind.ORDINARY;
     }
 
-    /** Records a non-persistent send on another node, and returns whether the calling thread sends it back. */
-    public boolean sendsBack(Message message) {
-        return isEnabled
-                && isOfCallingThread(message)
-                && ofCallingThread().sent(message.topic()).get() == SendKind.SENT_BACK;
-    }
-
-    /** Returns the kind of the send that the thread has last passed to {@link #sendsBack}. */
-    public Supplier<SendKind> latestOf(Thread sender) {
-        ThreadSendBacks thread = threads.getIfPresent(sender);
-        return thread == null ? () -> SendKind.ORDINARY : thread.latest();
+    /** The same on another node, which leaves the sends of remote clients to the owner. */
+    public Supplier<SendKind> classifyIfOfThread(Message message) {
+        return isEnabled && isOfCallingThread(message)
+                ? ofCallingThread().sent(message.topic())
+                : () -> SendKind.ORDINARY;
     }
 
     /** Whether the calling thread has received from this endpoint, but not from this topic. False for a queue. */

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class SessionReceives {
     private final EngineSession session;
     private volatile @Nullable PollLoop loop;
+    private volatile @Nullable RemoteSendBacks remoteClient;
 
     SessionReceives(EngineSession session) {
         this.session = session;
@@ -75,7 +76,12 @@ final class SessionReceives {
     }
 
     private RemoteSendBacks remoteClient() {
-        return sendBacks().of(session.flow().client());
+        RemoteSendBacks own = remoteClient;
+        if (own == null) {
+            own = sendBacks().of(session.flow().client());
+            remoteClient = own;
+        }
+        return own;
     }
 
     private SendBacks sendBacks() {

@@ -1,7 +1,8 @@
 package io.reprise.broker.engine.deliver;
 
-import io.reprise.broker.model.logging.RepeatedFailures;
-import io.reprise.broker.model.logging.SafeLogger;
+import static io.reprise.broker.engine.deliver.SendBacks.MAX_BATCHES;
+import static io.reprise.broker.engine.deliver.SendBacks.MAX_UNAWAITED_BATCHES;
+
 import io.reprise.broker.model.topic.TopicName;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -12,21 +13,12 @@ import org.jspecify.annotations.Nullable;
  * In a round, one send to each queue or topic from which the thread has received is sent back. A second send there makes a <em>burst</em>.
  *
  * <p>Release 1.4 also showed a send that sends to other destinations had followed, and release 1.5 did not. Programs rely on either. A send keeps the rule of
- * 1.4 if the thread has sent to that destination before it received from it, because a loop begins with a receive. Used by that thread, except for {@link #latest}.
+ * 1.4 if the thread has sent to that destination before it received from it, because a loop begins with a receive. Used by that thread.
  */
 final class ThreadSendBacks {
-    private static final System.Logger LOG = SafeLogger.of(ThreadSendBacks.class);
-
-    /** A loop that sends back whole batches makes the same calls as a program that sends bursts and drains them. It ends after so many. */
-    private static final int MAX_BURSTS = 1_000;
-
-    /** How many bursts in a row are then sent back, because one may be stored before the loop's next poll. */
-    private static final int MAX_UNAWAITED_BURSTS = 10;
-
     private static final long NEVER = -1;
 
     private final Map<Object, Destination> destinations = SendBacks.newSources();
-    private volatile Mark latest = new Mark(SendKind.ORDINARY);
     private long round;
     private boolean hasSent;
     private boolean isInBurst;
@@ -71,7 +63,7 @@ final class ThreadSendBacks {
 
     void gotNull(String endpoint) {
         if (hasSent && isSource(endpoint)) {
-            bursts = bursts < MAX_BURSTS ? bursts : 0;
+            bursts = bursts < MAX_BATCHES ? bursts : 0;
             beginRoundAfterSends();
         }
     }
@@ -100,33 +92,18 @@ final class ThreadSendBacks {
         hasSent = true;
         target.sentInRound = round;
         target.latest = mark;
-        latest = mark;
         return mark;
     }
 
-    /** Returns what {@link #sent} returned last. Any thread may call it. */
-    Supplier<SendKind> latest() {
-        return latest;
-    }
-
     private void markBurst(TopicName topic, Mark earlier, Mark later) {
-        if (!isInBurst && ++bursts == MAX_BURSTS) {
-            reportLoop(topic);
+        if (!isInBurst && ++bursts == MAX_BATCHES) {
+            SendBacks.reportLoop(topic);
         }
         isInBurst = true;
-        if (bursts < MAX_BURSTS) {
+        if (bursts < MAX_BATCHES) {
             earlier.kind = SendKind.BURST;
             later.kind = SendKind.BURST;
         }
-    }
-
-    private static void reportLoop(TopicName topic) {
-        LOG.log(
-                RepeatedFailures.level(System.Logger.Level.INFO, "bursts that may be sent back"),
-                "A thread has received messages and then sent several non-persistent ones " + MAX_BURSTS
-                        + " times, last to '" + SendBacks.sourceOf(topic) + "'. It may be a loop that sends its "
-                        + "messages back, so its next polls do not wait for them. "
-                        + "See reprise.engine.pollWait.");
     }
 
     private void beginRoundAfterSends() {
@@ -134,7 +111,7 @@ final class ThreadSendBacks {
             round++;
             hasSent = false;
             isInBurst = false;
-            bursts %= MAX_BURSTS + MAX_UNAWAITED_BURSTS - 1;
+            bursts %= MAX_BATCHES + MAX_UNAWAITED_BATCHES - 1;
             followed = null;
             followers = 0;
         }

@@ -1,9 +1,11 @@
 package io.reprise.broker.engine.routing;
 
 import static io.reprise.broker.engine.routing.SlowDisk.SENT;
+import static io.reprise.broker.engine.routing.SlowDisk.acknowledged;
 import static io.reprise.broker.engine.routing.SlowDisk.administration;
 import static io.reprise.broker.engine.routing.SlowDisk.consume;
 import static io.reprise.broker.engine.routing.SlowDisk.count;
+import static io.reprise.broker.engine.routing.SlowDisk.holdCommits;
 import static io.reprise.broker.engine.routing.SlowDisk.message;
 import static io.reprise.broker.engine.routing.SlowDisk.onOneServer;
 import static io.reprise.broker.engine.routing.SlowDisk.onOtherNode;
@@ -18,18 +20,22 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.configuration.PollWait;
+import io.reprise.broker.engine.deliver.SendBacks;
+import io.reprise.broker.engine.fixture.LogLines;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.vpn.Broker;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
 import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -129,13 +135,14 @@ class SendBackTest {
         onEachNode(PollWait.LIMITED, (api, store) -> {
             DeliverySession session = withAnothersMessage(api);
             assertThat(session.receiveNow()).isNotNull();
-            store.slowAppends(Duration.ofSeconds(1));
+            Runnable release = holdCommits(store);
 
             for (int step = 0; step < 3; step++) {
                 send(api, 1, message());
 
                 assertThat(session.receiveNow()).as("step %d", step).isNull();
             }
+            release.run();
         });
     }
 
@@ -182,20 +189,54 @@ class SendBackTest {
     }
 
     /** It makes the same calls as a program that sends several messages and drains the queue, again and again. */
-    @Test
-    void aLoopThatSendsBackWholeBatchesSeesThemButEnds() {
+    @ParameterizedTest(name = "on another thread: {0}")
+    @ValueSource(booleans = {false, true})
+    void aLoopThatSendsBackWholeBatchesSeesThemButEnds(boolean handsOver) {
+        Executor sender = handsOver ? ForkJoinPool.commonPool() : Runnable::run;
         onEachNode(PollWait.LIMITED, (api, store) -> {
-            store.slowAppends(Duration.ZERO);
-            DeliverySession session = consume(api);
-            send(api, SENT, message());
-            int batches = 0;
-
-            while (batches < 1_100 && count(() -> acknowledged(api, session.receiveNow())) > 0) {
-                store.slowAppends(++batches == 1_000 ? Duration.ofSeconds(1) : Duration.ZERO);
-                send(api, SENT, message());
+            try (LogLines log = new LogLines(SendBacks.class)) {
+                assertThat(sendBackBatches(api, store, sender)).isEqualTo(1_000);
+                log.assertNoFlood(1);
             }
+        });
+    }
 
-            assertThat(batches).isEqualTo(1_000);
+    private static int sendBackBatches(Broker api, InMemoryVpnStore store, Executor sender) {
+        store.slowAppends(Duration.ZERO);
+        DeliverySession session = consume(api);
+        Runnable sendBatch = () -> CompletableFuture.runAsync(() -> send(api, SENT, message()), sender)
+                .join();
+        Runnable release = () -> {};
+        int batches = 0;
+
+        sendBatch.run();
+        while (batches < 1_100 && count(() -> acknowledged(api, session.receiveNow())) > 0) {
+            if (++batches == 1_000) {
+                release = holdCommits(store);
+            }
+            sendBatch.run();
+        }
+        release.run();
+        return batches;
+    }
+
+    /** The thread makes its next send before this one is answered. */
+    @Test
+    void aLoopThatSendsBackAsynchronouslyEnds() {
+        onEachNode(PollWait.LIMITED, (api, store) -> {
+            DeliverySession session = withAnothersMessage(api);
+            for (int round = 0; round < ENDLESS; round++) {
+                TestVpn.next(session);
+                Runnable release = holdCommits(store);
+
+                PendingOutcome sentBack =
+                        vpn(api).submit(WorkUnit.sending(message().build()));
+                send(api, 1, message("audit"));
+                sentBack.await();
+
+                assertThat(session.receiveNow()).as("round %d", round).isNull();
+                release.run();
+            }
         });
     }
 
@@ -267,13 +308,6 @@ class SendBackTest {
 
     private static int sendBack(Broker api, DeliverySession session, boolean timed, int limit) {
         return loop(api, session, timed, limit, round -> send(api, 1, message()));
-    }
-
-    private static @Nullable Delivery acknowledged(Broker api, @Nullable Delivery delivery) {
-        if (delivery != null) {
-            vpn(api).submit(WorkUnit.acknowledging(delivery));
-        }
-        return delivery;
     }
 
     private static int loop(Broker api, DeliverySession session, boolean timed, int limit, IntConsumer step) {

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.routing;
 
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
+import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.configuration.PollWait;
@@ -31,6 +32,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -54,11 +57,7 @@ final class SlowDisk {
     static @Nullable Delivery pollOnce(Broker api, String queue, boolean timed) {
         try (Flow flow = vpn(api).bind(new BindRequest(QUEUE, queue, "test"));
                 DeliverySession session = flow.openSession()) {
-            Delivery next = poll(session, timed);
-            if (next != null) {
-                vpn(api).submit(WorkUnit.acknowledging(next));
-            }
-            return next;
+            return acknowledged(api, poll(session, timed));
         }
     }
 
@@ -105,6 +104,22 @@ final class SlowDisk {
         store.slowAppends(SLOW_DISK);
         test.accept(api, store);
         store.slowAppends(Duration.ZERO);
+    }
+
+    /** Holds the commits until the returned action runs. That action fails if a reader has waited for one of them. */
+    static Runnable holdCommits(InMemoryVpnStore store) {
+        CompletableFuture<Boolean> released = new CompletableFuture<>();
+        store.slowAppends(released.completeOnTimeout(false, SOON_SECONDS, TimeUnit.SECONDS)::join);
+        return () -> assertThat(released.complete(true))
+                .as("the commits are still held")
+                .isTrue();
+    }
+
+    static @Nullable Delivery acknowledged(Broker api, @Nullable Delivery delivery) {
+        if (delivery != null) {
+            vpn(api).submit(WorkUnit.acknowledging(delivery));
+        }
+        return delivery;
     }
 
     static void prepare(Broker api) {

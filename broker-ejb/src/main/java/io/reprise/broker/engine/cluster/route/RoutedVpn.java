@@ -11,6 +11,7 @@ import io.reprise.broker.engine.cluster.send.SendRequest;
 import io.reprise.broker.engine.cluster.send.SlotExchange;
 import io.reprise.broker.engine.cluster.send.Step;
 import io.reprise.broker.engine.deliver.Poller;
+import io.reprise.broker.engine.deliver.SendKind;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -36,6 +37,7 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
 
@@ -67,20 +69,22 @@ record RoutedVpn(
 
     @Override
     public PendingOutcome submit(WorkUnit unit) {
+        Supplier<SendKind> kind = classify(unit);
         return withUploads(
-                markIfSentBack(unit),
-                whole -> vpn.sends().submit(new SendRequest(Step.COMMIT, caller, clientName, null, whole), local));
+                kind.get() == SendKind.SENT_BACK
+                        ? unit.withPublishes(unit.publishes()).unawaited()
+                        : unit,
+                whole ->
+                        vpn.sends().submit(new SendRequest(Step.COMMIT, caller, clientName, null, whole), local, kind));
     }
 
     /** The owner does this for its own threads and for all remote clients. */
-    private WorkUnit markIfSentBack(WorkUnit unit) {
-        return unit.isAnsweredAtAdmission()
-                        && vpn.route().target() instanceof Target.Remote owner
-                        && SendBarrier.of(owner.link())
-                                .sendBacks()
-                                .sendsBack(unit.publishes().get(0))
-                ? unit.withPublishes(unit.publishes()).unawaited()
-                : unit;
+    private Supplier<SendKind> classify(WorkUnit unit) {
+        return unit.isAnsweredAtAdmission() && vpn.route().target() instanceof Target.Remote owner
+                ? SendBarrier.of(owner.link())
+                        .sendBacks()
+                        .classifyIfOfThread(unit.publishes().get(0))
+                : () -> SendKind.ORDINARY;
     }
 
     /** The owner may change at any time, and a send to another node waits for credit. */

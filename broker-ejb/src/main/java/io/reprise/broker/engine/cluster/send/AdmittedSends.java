@@ -76,15 +76,11 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     }
 
     /** Call it when the owner has admitted a send, before the sender is answered. Does not block. */
-    void admitted(SendRequest request, Thread sender) {
+    void admitted(SendRequest request, Thread sender, Supplier<SendKind> kind) {
         Message headers = request.unit().publishes().get(0).withBody(NO_BODY);
         boolean needsProbe;
         synchronized (this) {
-            Send send = new Send(
-                    headers,
-                    Objects.requireNonNullElse(request.clientName(), ""),
-                    sender.getId(),
-                    sendBacks.latestOf(sender));
+            Send send = new Send(headers, Objects.requireNonNullElse(request.clientName(), ""), sender.getId(), kind);
             sends.add(send);
             latestAdmittedNanos = send.nanos();
             if (unprobedSinceNanos == null) {

@@ -6,6 +6,7 @@ import io.reprise.broker.engine.cluster.NotExecutedException;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.engine.cluster.link.OwnerRoute;
 import io.reprise.broker.engine.cluster.link.Target;
+import io.reprise.broker.engine.deliver.SendKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A request at its sender's node, and its outcome. {@link SendQueue} enforces its time limit. Thread-safe. */
@@ -29,13 +31,15 @@ final class PendingSend implements PendingOutcomeSpi {
     private final Thread sender = Thread.currentThread();
     private final VpnSpi local;
     private final List<LinkedDelivery> acknowledged;
+    private final Supplier<SendKind> kind;
     private final CompletableFuture<CommitOutcome> outcome = new CompletableFuture<>();
 
     /** @param local the sender's connection to this node's engine */
-    PendingSend(SendRequest request, VpnSpi local, List<LinkedDelivery> acknowledged) {
+    PendingSend(SendRequest request, VpnSpi local, List<LinkedDelivery> acknowledged, Supplier<SendKind> kind) {
         this.request = request;
         this.local = local;
         this.acknowledged = acknowledged;
+        this.kind = kind;
     }
 
     /** Sends the request. The listener receives its outcome, or null if the owner departed without executing it. */
@@ -64,7 +68,7 @@ final class PendingSend implements PendingOutcomeSpi {
 
     private CommitOutcome noteIfAdmitted(CommitOutcome outcome, Link link) {
         if (outcome instanceof CommitOutcome.Admitted) {
-            link.handler(AdmittedSends.class).admitted(request, sender);
+            link.handler(AdmittedSends.class).admitted(request, sender, kind);
         }
         return outcome;
     }

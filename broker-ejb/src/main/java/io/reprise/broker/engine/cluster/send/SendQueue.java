@@ -3,6 +3,7 @@ package io.reprise.broker.engine.cluster.send;
 import io.reprise.broker.engine.cluster.LinkedDelivery;
 import io.reprise.broker.engine.cluster.link.OwnerRoute;
 import io.reprise.broker.engine.cluster.link.Target;
+import io.reprise.broker.engine.deliver.SendKind;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -29,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +76,11 @@ public final class SendQueue {
      * @param local the sender's connection to this node's engine
      */
     public PendingOutcome submit(SendRequest request, VpnSpi local) {
+        return submit(request, local, () -> SendKind.ORDINARY);
+    }
+
+    /** @param kind that of a non-persistent send, as far as this node knows it */
+    public PendingOutcome submit(SendRequest request, VpnSpi local, Supplier<SendKind> kind) {
         List<LinkedDelivery> linked = new ArrayList<>(0);
         boolean anyLocal = false;
         for (Delivery delivery : request.unit().acknowledgements()) {
@@ -83,7 +90,7 @@ public final class SendQueue {
                 anyLocal |= delivery.token() != Delivery.NO_TOKEN;
             }
         }
-        PendingSend send = new PendingSend(request, local, linked);
+        PendingSend send = new PendingSend(request, local, linked, kind);
         if (anyLocal || !linked.isEmpty()) {
             sendTo(originOf(linked, anyLocal), send);
         } else {

@@ -67,6 +67,9 @@ public final class PollLoop {
     /** When it first did so in this loop. */
     private volatile @Nullable Long firstReceivedNanos;
 
+    private long batchesInARow;
+    private boolean hasGotAnySinceNull;
+
     public PollLoop() {
         this(System::nanoTime);
     }
@@ -117,6 +120,11 @@ public final class PollLoop {
                 ? 0
                 : Arrays.stream(sendNanos).filter(nanos -> nanos - latest > 0).count();
         return (sinceLatest == 1 && (sendNanos.length == 1 || fitLoop)) || (areRemote && fitLoop);
+    }
+
+    /** Returns how many nulls in a row have each followed a message. A program that receives until a batch is empty has made so many rounds. */
+    public long batchesInARow() {
+        return batchesInARow;
     }
 
     /** Whether the program has received a message in this loop. */
@@ -186,6 +194,8 @@ public final class PollLoop {
             servedStartNanos = startNanos;
             acknowledged();
         } else if (startNanos != servedStartNanos) {
+            batchesInARow = hasGotAnySinceNull ? batchesInARow + 1 : 0;
+            hasGotAnySinceNull = false;
             end();
             // To fetch the message that a look has left is not to be behind.
             awaitedSends = startNanos == lookStartNanos ? 1 : 0;
@@ -209,6 +219,7 @@ public final class PollLoop {
     }
 
     private void countServed(long startNanos) {
+        hasGotAnySinceNull = true;
         if (served++ == 0) {
             firstServedNanos = startNanos;
         }

@@ -248,6 +248,21 @@ class PollLoopTest {
         return loop.mayBeSendingBack(sendNanos, false);
     }
 
+    @Test
+    void countsBatchesUntilOneIsEmptyHoweverLongTheyTake() {
+        for (int batch = 0; batch < 3; batch++) {
+            loop.took(++nowNanos, MESSAGE);
+            loop.took(++nowNanos, MESSAGE);
+            nowNanos += 5_000 * MILLISECOND;
+            loop.took(nowNanos, null);
+        }
+        assertThat(loop.batchesInARow()).isEqualTo(3);
+
+        loop.took(++nowNanos, null);
+
+        assertThat(loop.batchesInARow()).isZero();
+    }
+
     /** A whole loop: it gets stored messages, and then finds sends on their way. */
     private boolean expectsFurtherSendAfter(int messages, int sends) {
         for (int message = 0; message < messages; message++) {
