@@ -1,12 +1,15 @@
 package io.reprise.broker.ra.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.reprise.broker.ra.fake.TwoNodes;
+import jakarta.jms.CompletionListener;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSProducer;
+import jakarta.jms.Message;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -91,6 +94,35 @@ class SendBackLoopTest {
         });
 
         assertThat(rounds).isBetween(3, ENDLESS - 1);
+    }
+
+    @Test
+    void endsAlthoughItAwaitsACompletionListener() {
+        assumeTrue(client.equals("amqp"), "In the server, the listener is called only once the message is stored");
+        store(1);
+        JMSConsumer consumer = consumer();
+
+        assertThat(loop(() -> poll(consumer), body -> sendAsynchronously(body).join()))
+                .isBetween(1, ENDLESS - 1);
+    }
+
+    private CompletableFuture<Message> sendAsynchronously(String body) {
+        CompletableFuture<Message> sent = new CompletableFuture<>();
+        context.createProducer()
+                .setDeliveryMode(DeliveryMode.NON_PERSISTENT)
+                .setAsync(new CompletionListener() {
+                    @Override
+                    public void onCompletion(Message message) {
+                        sent.complete(message);
+                    }
+
+                    @Override
+                    public void onException(Message message, Exception failure) {
+                        sent.completeExceptionally(failure);
+                    }
+                })
+                .send(context.createQueue("orders"), body);
+        return sent;
     }
 
     @Test
