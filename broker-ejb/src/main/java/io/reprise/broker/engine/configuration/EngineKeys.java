@@ -117,7 +117,7 @@ public final class EngineKeys {
             PollWait.LIMITED,
             "Whether a receive waits for non-persistent sends that have returned but are not on disk yet "
                     + "(docs/guarantees.md). With always, a loop that receives until it gets null may never end. "
-                    + "With never, a receive can miss a message that was just sent.");
+                    + "With never, a receive or a statistic can miss a message that was just sent.");
     public static final Attribute<Long> REPLAY_LOG_WAIT = number(
             "reprise.engine.replayLogWait",
             "ms",

@@ -60,9 +60,14 @@ public record EngineSettings(
                 SEND_WAIT);
     }
 
-    /** Returns the {@link #sendWait} of statistics, which must still answer when the database hangs. */
+    /** Returns the {@link #sendWait} of receives. */
+    public Duration maxPollWait() {
+        return pollWait == PollWait.NEVER ? Duration.ZERO : sendWait;
+    }
+
+    /** Returns that of statistics, which must still answer when the database hangs. */
     public Duration statisticsWait() {
-        return sendWait.dividedBy(8);
+        return maxPollWait().dividedBy(8);
     }
 
     /** Returns a memory budget. Unless its size is configured, it is large enough for the cache and publish queue of one VPN. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a receive see the {@link UnappliedSends} that began before it. It waits only if it would otherwise get nothing, or a message that
- * such a send overtakes or replaces. A {@link WaitBudget} limits the waits for other threads' urgent messages. Used by the session's receiving thread.
+ * such a send overtakes or replaces. A {@link WaitBudget} limits the latter waits for other threads' sends. Used by the session's receiving thread.
  *
  * @param startNanos when the receive began
  * @param take takes from what has been applied
@@ -30,11 +30,12 @@ record TakeAfterSends(EngineSession session, long startNanos, Supplier<@Nullable
         if (taken == null || earlier.isEmpty()) {
             return taken;
         }
-        boolean mayWait = session.urgentWaits().allowsWait();
+        boolean mayWait =
+                session.context().sends().alwaysWait() || session.urgentWaits().allowsWait();
         List<Send> preceding = earlier.stream()
+                .filter(send -> mayWait || send.isOfThread(session.poller()))
                 .filter(send -> replaces(send.message(), taken.message(), settings)
-                        || ((mayWait || send.isOfThread(session.poller()))
-                                && overtakes(send.message(), taken.message(), settings)))
+                        || overtakes(send.message(), taken.message(), settings))
                 .toList();
         if (preceding.isEmpty()) {
             return taken;

@@ -2,12 +2,14 @@ package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.engine.configuration.EngineSettings;
+import io.reprise.broker.engine.configuration.PollWait;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.spi.ReadStart;
 import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.work.Uninterruptibly;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,6 +26,7 @@ public final class UnappliedSends {
     private final ReturnedSends<Send> sends;
     private final SendBacks sendBacks;
     private final AtomicInteger prioritized = new AtomicInteger();
+    private final EngineSettings settings;
     private final long readWaitNanos;
     private final long statisticsWaitNanos;
     private final LongSupplier stalledNanos;
@@ -32,6 +35,7 @@ public final class UnappliedSends {
     public UnappliedSends(EngineSettings settings, LongSupplier stalledNanos) {
         this.sends = new ReturnedSends<>(settings.pollWait());
         this.sendBacks = new SendBacks(settings.pollWait());
+        this.settings = settings;
         this.readWaitNanos = settings.sendWait().toNanos();
         this.statisticsWaitNanos = settings.statisticsWait().toNanos();
         this.stalledNanos = stalledNanos;
@@ -111,6 +115,14 @@ public final class UnappliedSends {
 
     SendBacks sendBacks() {
         return sendBacks;
+    }
+
+    public Duration maxPollWait() {
+        return settings.maxPollWait();
+    }
+
+    boolean alwaysWait() {
+        return settings.pollWait() == PollWait.ALWAYS;
     }
 
     public boolean isEmpty() {

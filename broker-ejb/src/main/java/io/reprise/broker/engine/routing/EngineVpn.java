@@ -38,6 +38,7 @@ import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.spi.memory.MessageMemory;
 import io.reprise.broker.model.topic.TopicName;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -401,6 +402,12 @@ public final class EngineVpn implements VpnSpi {
     @Override
     public LiveSubjects live() {
         return new CallerLiveSubjects(scope, client);
+    }
+
+    @Override
+    public Duration maxPollWait() {
+        VpnEpoch epoch = scope.vpn().epochOrNull();
+        return epoch == null ? Duration.ZERO : epoch.core().sends().maxPollWait();
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.spi.consumer.PollLoop;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
@@ -202,6 +203,11 @@ record ControlledVpn(VpnSpi vpn, CallScope scope, ControlledClock clock, Faults 
     @Override
     public Predicate<Message> selector(String selector) {
         return vpn.selector(selector);
+    }
+
+    @Override
+    public Duration maxPollWait() {
+        return vpn.maxPollWait();
     }
 
     @Override

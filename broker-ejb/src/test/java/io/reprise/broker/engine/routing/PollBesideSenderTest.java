@@ -28,6 +28,7 @@ import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.message.DeliveryMode;
@@ -80,6 +81,28 @@ class PollBesideSenderTest {
         };
         onOneServer(test);
         onOtherNode(test);
+    }
+
+    /** The consumer would otherwise get one message for each commit. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"LIMITED, 200, true", "ALWAYS, 30, false"})
+    void aConsumerStopsWaitingForNewerValuesThatKeepComing(PollWait pollWait, int rounds, boolean getsOldValue) {
+        onOneServer(pollWait, (api, store) -> {
+            administration(api).changeEndpoint(QUEUE, "q", queue().with(EndpointAttributes.LAST_VALUE_KEY, "key"), -1);
+            DeliverySession session = consume(api);
+            MessageBuilder value = message().property("key", 1);
+
+            Stream<String> received = Stream.generate(() -> {
+                vpn(api).commit(WorkUnit.publishing(value.text("old").build())).orThrow();
+                CompletableFuture.runAsync(() -> send(api, 1, value.text("new")))
+                        .join();
+                Delivery next = TestVpn.next(session);
+                vpn(api).submit(WorkUnit.acknowledging(next));
+                return TestVpn.text(next);
+            });
+
+            assertThat(received.limit(rounds).anyMatch("old"::equals)).isEqualTo(getsOldValue);
+        });
     }
 
     @ParameterizedTest

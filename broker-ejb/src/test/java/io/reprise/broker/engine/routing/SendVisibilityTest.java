@@ -106,7 +106,7 @@ class SendVisibilityTest {
     }
 
     static Stream<Reader> readers() {
-        return Stream.concat(receives(), otherReaders());
+        return Stream.concat(receives(), Stream.concat(statistics(), otherReaders()));
     }
 
     private static Stream<Reader> receives() {
@@ -133,24 +133,6 @@ class SendVisibilityTest {
                         api -> messages(api).search(search()).messages().size()),
                 new Reader("purge", api -> messages(api).delete("")),
                 new Reader("dead-lettering", api -> messages(api).deadLetter("")),
-                new Reader(
-                        "queue's statistics",
-                        api -> administration(api)
-                                .endpointStatistics(QUEUE, "q")
-                                .totalMsgCount()),
-                new Reader(
-                        "queue's traffic",
-                        api -> administration(api)
-                                .traffic()
-                                .ofEndpoint(QUEUE, "q")
-                                .get(Statistic.RX_MSG_COUNT)),
-                new Reader(
-                        "VPN's statistics",
-                        api -> administration(api).statistics().spooledMsgCount()),
-                new Reader(
-                        "VPN's traffic",
-                        api -> administration(api).traffic().ofVpn().get(Statistic.RX_MSG_COUNT)),
-                new Reader("log's status", api -> log(api).status().newestMsgId()),
                 new Reader("log, forwards", api -> log(api).after(0, 10).size()),
                 new Reader(
                         "log, backwards",
@@ -176,6 +158,28 @@ class SendVisibilityTest {
                                 .loggedMsgs()),
                 new Reader("history of a topic", SendVisibilityTest::countHistory),
                 new Reader("dry run of an erasure", SendVisibilityTest::countErasable));
+    }
+
+    static Stream<Reader> statistics() {
+        return Stream.of(
+                new Reader(
+                        "queue's statistics",
+                        api -> administration(api)
+                                .endpointStatistics(QUEUE, "q")
+                                .totalMsgCount()),
+                new Reader(
+                        "queue's traffic",
+                        api -> administration(api)
+                                .traffic()
+                                .ofEndpoint(QUEUE, "q")
+                                .get(Statistic.RX_MSG_COUNT)),
+                new Reader(
+                        "VPN's statistics",
+                        api -> administration(api).statistics().spooledMsgCount()),
+                new Reader(
+                        "VPN's traffic",
+                        api -> administration(api).traffic().ofVpn().get(Statistic.RX_MSG_COUNT)),
+                new Reader("log's status", api -> log(api).status().newestMsgId()));
     }
 
     static Stream<Reader> readersOfSnapshots() {
@@ -229,6 +233,21 @@ class SendVisibilityTest {
             send(api, SENT, message());
 
             assertThat(reader.count().applyAsLong(api)).isEqualTo(SENT);
+        };
+        onOneServer(PollWait.NEVER, test);
+        onOtherNode(PollWait.NEVER, test);
+    }
+
+    /** A sender that reads them before each message would otherwise send one for each commit. */
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("statistics")
+    void isNotCountedYetIfReceivesNeverWait(Reader reader) {
+        BiConsumer<Broker, InMemoryVpnStore> test = (api, store) -> {
+            Runnable release = SlowDisk.holdCommits(store);
+            send(api, SENT, message());
+
+            assertThat(reader.count().applyAsLong(api)).isZero();
+            release.run();
         };
         onOneServer(PollWait.NEVER, test);
         onOtherNode(PollWait.NEVER, test);

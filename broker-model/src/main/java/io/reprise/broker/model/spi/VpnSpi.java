@@ -11,6 +11,7 @@ import io.reprise.broker.model.spi.consumer.DeliverySettler;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.vpn.MessageVpn;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
@@ -92,6 +93,9 @@ public interface VpnSpi extends DeliverySettler {
      * @return false if the receive must return null, to end its loop
      */
     boolean awaitSends(Predicate<Message> wanted, long startNanos, PollLoop loop);
+
+    /** Returns how long a poll may wait for a non-persistent send; zero if polls never wait, or while the VPN is unavailable. Does not block. */
+    Duration maxPollWait();
 
     /** Returns the store of large bodies, for a {@link BodyUpload}. May wait for the VPN to have an owner. */
     BodyStoreSpi bodies();

@@ -95,7 +95,10 @@ final class ConsumerLink extends OutgoingLink implements ConsumerHandler {
     void drain() {
         connection
                 .commits()
-                .afterUnawaitedSends(() -> receiver().drain(unusedCredit -> wire.execute(() -> drained(unusedCredit))));
+                .afterUnawaitedSends(
+                        receiver()::mayGet,
+                        connection.vpn().maxPollWait(),
+                        () -> receiver().drain(unusedCredit -> wire.execute(() -> drained(unusedCredit))));
     }
 
     @Override

@@ -32,6 +32,7 @@ import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.vpn.Caller;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -250,6 +251,13 @@ record RoutedVpn(
     @Override
     public NetworkReceivers openRemoteConnection(Executor executor) {
         return new NetworkReceivers(this, new RoutedConnection(), executor);
+    }
+
+    @Override
+    public Duration maxPollWait() {
+        return vpn.route().target() instanceof Target.Remote owner
+                ? SendBarrier.of(owner.link()).maxPollWait()
+                : local.maxPollWait();
     }
 
     @Override

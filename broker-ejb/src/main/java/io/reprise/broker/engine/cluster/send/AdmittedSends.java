@@ -6,7 +6,6 @@ import io.reprise.broker.engine.cluster.SendBarrier;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.engine.cluster.management.RoutedManagement;
 import io.reprise.broker.engine.configuration.EngineSettings;
-import io.reprise.broker.engine.configuration.PollWait;
 import io.reprise.broker.engine.deliver.Poller;
 import io.reprise.broker.engine.deliver.ReturnedSend;
 import io.reprise.broker.engine.deliver.ReturnedSends;
@@ -127,18 +126,23 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     }
 
     @Override
+    public Duration maxPollWait() {
+        return settings.maxPollWait();
+    }
+
+    @Override
     public synchronized Duration waitAtOwner() {
-        Duration limit = settings.sendWait();
-        return settings.pollWait() != PollWait.NEVER
-                        && latestAdmittedNanos != null
-                        && System.nanoTime() - latestAdmittedNanos < limit.toNanos()
+        Duration limit = maxPollWait();
+        return latestAdmittedNanos != null && System.nanoTime() - latestAdmittedNanos < limit.toNanos()
                 ? limit
                 : Duration.ZERO;
     }
 
     @Override
     public void awaitForStatistics(long startNanos) {
-        awaitApplied(startNanos, settings.statisticsWait());
+        if (!settings.statisticsWait().isZero()) {
+            awaitApplied(startNanos, settings.statisticsWait());
+        }
     }
 
     @Override
