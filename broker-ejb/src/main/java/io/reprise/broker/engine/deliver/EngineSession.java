@@ -25,6 +25,7 @@ import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.spi.consumer.Receive;
 import io.reprise.broker.model.spi.consumer.RedoBatch;
+import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.work.HandOff;
 import java.time.Duration;
 import java.util.List;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -574,6 +576,11 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     @Override
     public void releasePrefetched() {
         dispatcher.releasePrefetched(this);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> mayGet(TopicName destination) {
+        return CompletableFuture.completedFuture(dispatch().config().attracts(destination));
     }
 
     @Override

@@ -1,12 +1,9 @@
 package io.reprise.broker.engine.deliver;
 
-import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.live.Expiry;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.spi.consumer.RemoteSession;
-import io.reprise.broker.model.topic.FilterSet;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -164,12 +161,7 @@ final class RemoteLink implements RemoteSession {
 
     @Override
     public CompletableFuture<Boolean> mayGet(TopicName destination) {
-        EndpointConfig endpoint = session.dispatch().config();
-        return CompletableFuture.completedFuture(
-                destination.isQueueTopic()
-                        ? endpoint.kind() == EndpointKind.QUEUE
-                                && destination.queueName().equals(endpoint.name())
-                        : FilterSet.of(endpoint.subscriptions()).matches(destination));
+        return session.mayGet(destination);
     }
 
     @Override

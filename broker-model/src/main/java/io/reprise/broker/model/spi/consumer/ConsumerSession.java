@@ -86,9 +86,7 @@ public interface ConsumerSession extends AutoCloseable {
     Delivery find(long token);
 
     /** Completes with false if only a divert could bring a message that is sent there. Any thread may call it. Does not block. */
-    default CompletableFuture<Boolean> mayGet(TopicName destination) {
-        return CompletableFuture.completedFuture(true);
-    }
+    CompletableFuture<Boolean> mayGet(TopicName destination);
 
     /** Runs the callback once, when {@link #takeNow} may succeed after returning null, or the flow has ended. The callback must not block. */
     void whenAvailable(Runnable wakeUp);
