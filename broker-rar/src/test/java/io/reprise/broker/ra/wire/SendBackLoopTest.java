@@ -206,12 +206,15 @@ class SendBackLoopTest {
         return loop(poll, body -> send(change.apply(body)));
     }
 
-    private static int loop(Supplier<@Nullable String> poll, Consumer<String> step) {
+    /** In any release, a loop goes on if its messages are stored before it has worked off the others. So the disk gets slower with each round. */
+    private int loop(Supplier<@Nullable String> poll, Consumer<String> step) {
         int rounds = 0;
         for (String body = poll.get(); body != null && rounds < ENDLESS; body = poll.get()) {
+            nodes.slowDownTheDisk(SLOW_DISK.multipliedBy(1 + rounds / 3));
             step.accept(body);
             rounds++;
         }
+        nodes.slowDownTheDisk(SLOW_DISK);
         return rounds;
     }
 
