@@ -29,8 +29,6 @@ public interface SendBarrier {
     /** Waits before a live subscriber's receive that has found nothing looks again. Returns false if it must end its loop instead. */
     boolean awaitForReceive(long startNanos, Predicate<ReturnedSend> wanted, PollLoop loop, Poller poller);
 
-    Duration maxPollWait();
-
     /** Returns how long the owner may make a receive wait for this node's sends; zero if there were none lately. */
     Duration waitAtOwner();
 

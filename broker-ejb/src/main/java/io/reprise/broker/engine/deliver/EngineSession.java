@@ -25,7 +25,6 @@ import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.spi.consumer.Receive;
 import io.reprise.broker.model.spi.consumer.RedoBatch;
-import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.work.HandOff;
 import java.time.Duration;
 import java.util.List;
@@ -33,7 +32,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -77,7 +75,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     private volatile @Nullable EngineConnection connection;
 
     // Used only by the receiving thread.
-    private final WaitBudget urgentWaits = new WaitBudget(System::nanoTime);
+    private final WaitBudget reorderWaits = new WaitBudget(System::nanoTime);
     private boolean hasTaken;
 
     /** Whether its next take prefetches nothing. Guarded by the {@link DispatchMonitor}. */
@@ -218,7 +216,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
             receives.loop().answered();
         }
         if (taken != null) {
-            receives.pushed(taken);
+            receives.pushed();
         }
         return taken;
     }
@@ -282,8 +280,8 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
                 "");
     }
 
-    WaitBudget urgentWaits() {
-        return urgentWaits;
+    WaitBudget reorderWaits() {
+        return reorderWaits;
     }
 
     /** Takes the first of these messages that is still free and matches the selector. None may belong to a group or partition. */
@@ -576,11 +574,6 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     @Override
     public void releasePrefetched() {
         dispatcher.releasePrefetched(this);
-    }
-
-    @Override
-    public CompletableFuture<Boolean> mayGet(TopicName destination) {
-        return CompletableFuture.completedFuture(dispatch().config().attracts(destination));
     }
 
     @Override

@@ -4,12 +4,10 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.live.Expiry;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.spi.consumer.RemoteSession;
-import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -157,11 +155,6 @@ final class RemoteLink implements RemoteSession {
     @Override
     public boolean isFetching(boolean drain) {
         return false;
-    }
-
-    @Override
-    public CompletableFuture<Boolean> mayGet(TopicName destination) {
-        return session.mayGet(destination);
     }
 
     @Override

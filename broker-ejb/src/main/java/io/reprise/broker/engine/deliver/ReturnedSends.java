@@ -47,13 +47,13 @@ public final class ReturnedSends<S extends ReturnedSend> {
         }
     }
 
-    void remove(S send) {
+    public void remove(S send) {
         sends.remove(send);
     }
 
-    /** Removes the sends from before a moment. They must have been added in the order of their creation, and only one thread may call this at a time. */
-    public void removeBefore(long nanos) {
-        for (S oldest = sends.peek(); oldest != null && oldest.nanos() - nanos < 0; oldest = sends.peek()) {
+    /** Removes the oldest sends for as long as they match. Only one thread may remove sends at a time. */
+    public void removeWhile(Predicate<S> isOver) {
+        for (S oldest = sends.peek(); oldest != null && isOver.test(oldest); oldest = sends.peek()) {
             sends.remove();
         }
     }

@@ -64,14 +64,14 @@ public final class SendBacks {
     }
 
     /** Records a non-persistent send on the VPN's owner, and on its sender's thread. Its kind may change until it is stored. */
-    Supplier<SendKind> classify(ClientCounters client, Message message) {
+    Supplier<SendKind> classify(ClientCounters client, Message message, long[] endpointIds) {
         if (!isEnabled) {
             return () -> SendKind.ORDINARY;
         }
         if (isOfCallingThread(message)) {
             return ofCallingThread().sent(message.topic());
         }
-        return of(client).sendsBack(message.topic()) ? () -> SendKind.SENT_BACK : () -> SendKind.ORDINARY;
+        return of(client).sendsBack(message.topic(), endpointIds) ? () -> SendKind.SENT_BACK : () -> SendKind.ORDINARY;
     }
 
     /** The same on another node, which leaves the sends of remote clients to the owner. */

@@ -32,7 +32,7 @@ final class SessionReceives {
         if (session.isRemote()) {
             remoteClient().receiving();
             if (taken != null) {
-                remoteClient().delivered(endpoint(), taken.message().topic());
+                remoteClient().delivered(session.dispatch().config().id());
             }
         } else if (session.isOnClientThread()) {
             sendBacks().received(endpoint(), taken);
@@ -41,10 +41,10 @@ final class SessionReceives {
     }
 
     /** Records a message that no poll has asked for. A consumer on another node gets it in a receive that waits. */
-    void pushed(Delivery taken) {
+    void pushed() {
         if (session.isRemote()) {
             loop().pushed();
-            remoteClient().delivered(endpoint(), taken.message().topic());
+            remoteClient().delivered(session.dispatch().config().id());
         } else if (session.beanCommit().isLinkedClient()) {
             loop().pushed();
             loop().acknowledged();

@@ -31,7 +31,7 @@ record TakeAfterSends(EngineSession session, long startNanos, Supplier<@Nullable
             return taken;
         }
         boolean mayWait =
-                session.context().sends().alwaysWait() || session.urgentWaits().allowsWait();
+                session.context().sends().alwaysWait() || session.reorderWaits().allowsWait();
         List<Send> preceding = earlier.stream()
                 .filter(send -> mayWait || send.isOfThread(session.poller()))
                 .filter(send -> replaces(send.message(), taken.message(), settings)
@@ -43,7 +43,7 @@ record TakeAfterSends(EngineSession session, long startNanos, Supplier<@Nullable
         taken.release();
         long waitStartNanos = System.nanoTime();
         preceding.forEach(Send::await);
-        session.urgentWaits().charge(waitStartNanos);
+        session.reorderWaits().charge(waitStartNanos);
         return take.get();
     }
 

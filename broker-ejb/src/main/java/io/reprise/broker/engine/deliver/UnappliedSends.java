@@ -5,12 +5,15 @@ import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.configuration.PollWait;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.ReadStart;
 import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.work.Uninterruptibly;
-import java.time.Duration;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
@@ -20,13 +23,17 @@ import java.util.function.Supplier;
 /**
  * The non-persistent sends that may have returned to their senders, but that the committer has not applied yet. Whatever begins after such
  * a send must see its message, so a reader waits for those that concern it [LOG.md L5]. The sends are
- * bounded by the intake and one entry. Thread-safe; the committer must not wait.
+ * bounded by the intake, one entry, and the queues of connections and links. Thread-safe; the committer must not wait.
  */
 public final class UnappliedSends {
     private final ReturnedSends<Send> sends;
     private final SendBacks sendBacks;
     private final AtomicInteger prioritized = new AtomicInteger();
-    private final EngineSettings settings;
+
+    /** The sends that are still to be submitted, by the identity of their messages. */
+    private final Map<Message, Send> expected = Collections.synchronizedMap(new IdentityHashMap<>());
+
+    private final PollWait pollWait;
     private final long readWaitNanos;
     private final long statisticsWaitNanos;
     private final LongSupplier stalledNanos;
@@ -35,7 +42,7 @@ public final class UnappliedSends {
     public UnappliedSends(EngineSettings settings, LongSupplier stalledNanos) {
         this.sends = new ReturnedSends<>(settings.pollWait());
         this.sendBacks = new SendBacks(settings.pollWait());
-        this.settings = settings;
+        this.pollWait = settings.pollWait();
         this.readWaitNanos = settings.sendWait().toNanos();
         this.statisticsWaitNanos = settings.statisticsWait().toNanos();
         this.stalledNanos = stalledNanos;
@@ -95,17 +102,43 @@ public final class UnappliedSends {
         }
     }
 
+    /** Registers a send that is still to be submitted. Run the result afterwards, which ends the send unless {@link #add} has taken it over. */
+    public Runnable expect(WorkUnit unit, Message message, long[] endpointIds, ClientCounters client) {
+        Message submitted = unit.publishes().get(0);
+        Send send = register(message, endpointIds, client, unit.isUnawaited());
+        expected.put(submitted, send);
+        return () -> {
+            if (expected.remove(submitted, send)) {
+                send.finish();
+            }
+        };
+    }
+
     /**
      * Registers a send that is about to be queued, with the endpoints to which it is expected to go. Call it on the sender's thread.
      *
-     * @param isSentBack whether the sender's node has found it to be {@linkplain SendBacks sent back}
+     * @param unit as it was submitted
+     * @param message as it will be stored
      */
-    public Send add(Message message, long[] endpointIds, ClientCounters client, boolean isSentBack) {
+    public Send add(WorkUnit unit, Message message, long[] endpointIds, ClientCounters client) {
+        Send send = message.origin() == null
+                ? null
+                : expected.remove(unit.publishes().get(0));
+        if (send == null) {
+            return register(message, endpointIds, client, unit.isUnawaited());
+        }
+        send.endpointIds = endpointIds;
+        send.answeredNanos = System.nanoTime();
+        return send;
+    }
+
+    /** @param isSentBack whether the sender's node has found it to be {@linkplain SendBacks sent back} */
+    private Send register(Message message, long[] endpointIds, ClientCounters client, boolean isSentBack) {
         Send send = new Send(
                 message,
                 endpointIds,
                 client.name(),
-                isSentBack ? () -> SendKind.SENT_BACK : sendBacks.classify(client, message));
+                isSentBack ? () -> SendKind.SENT_BACK : sendBacks.classify(client, message, endpointIds));
         if (message.priority() != Message.DEFAULT_PRIORITY) {
             prioritized.incrementAndGet();
         }
@@ -117,12 +150,8 @@ public final class UnappliedSends {
         return sendBacks;
     }
 
-    public Duration maxPollWait() {
-        return settings.maxPollWait();
-    }
-
     boolean alwaysWait() {
-        return settings.pollWait() == PollWait.ALWAYS;
+        return pollWait == PollWait.ALWAYS;
     }
 
     public boolean isEmpty() {

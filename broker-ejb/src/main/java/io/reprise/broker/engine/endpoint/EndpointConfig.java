@@ -8,7 +8,6 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.spi.transfer.EndpointKey;
 import io.reprise.broker.model.spi.transfer.SubscriberText;
-import io.reprise.broker.model.topic.FilterSet;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.ArrayList;
@@ -126,13 +125,6 @@ public record EndpointConfig(
         List<TopicFilter> all = new ArrayList<>(subscriptions);
         all.add(TopicFilter.of(TopicName.queueTopic(name).text()));
         return all;
-    }
-
-    /** Whether a message that is sent there is routed here, selectors and diverts aside. */
-    public boolean attracts(TopicName destination) {
-        return destination.isQueueTopic()
-                ? kind == EndpointKind.QUEUE && destination.queueName().equals(name)
-                : FilterSet.of(subscriptions).matches(destination);
     }
 
     public EndpointView view() {

@@ -38,7 +38,6 @@ import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.spi.memory.MessageMemory;
 import io.reprise.broker.model.topic.TopicName;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -96,6 +95,12 @@ public final class EngineVpn implements VpnSpi {
                         && epoch.core().intake().hasAmpleRoom()
                 ? encodeAndSubmit(unit, (publishing, encoded) -> publishing.submitAtOnce(encoded, unit))
                 : null;
+    }
+
+    @Override
+    public Runnable expect(WorkUnit unit) {
+        VpnEpoch epoch = unit.isAnsweredAtAdmission() ? scope.vpn().epochOrNull() : null;
+        return epoch == null ? () -> {} : epoch.state(Publishing.class).expect(unit, client);
     }
 
     private static boolean isSmall(WorkUnit unit) {
@@ -402,12 +407,6 @@ public final class EngineVpn implements VpnSpi {
     @Override
     public LiveSubjects live() {
         return new CallerLiveSubjects(scope, client);
-    }
-
-    @Override
-    public Duration maxPollWait() {
-        VpnEpoch epoch = scope.vpn().epochOrNull();
-        return epoch == null ? Duration.ZERO : epoch.core().sends().maxPollWait();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.routing;
 
+import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.VpnCore;
@@ -9,6 +10,9 @@ import io.reprise.broker.engine.redelivery.RollbackDelays;
 import io.reprise.broker.engine.slot.SlotLeases;
 import io.reprise.broker.engine.slot.SlotRecovery;
 import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.SpecialProperties;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitTicket;
@@ -82,6 +86,24 @@ public final class Publishing {
         return queue(work, unit, core.intake()::offerAtOnce);
     }
 
+    /** See {@link io.reprise.broker.model.spi.VpnSpi#expect}. */
+    Runnable expect(WorkUnit unit, ClientCounters client) {
+        if (unit.publishes().get(0).origin() == null) {
+            return () -> {};
+        }
+        Message message;
+        try {
+            message = SpecialProperties.apply(unit.publishes().get(0));
+        } catch (BrokerException rejectedWhenSubmitted) {
+            return () -> {};
+        }
+        long[] endpointIds = core.directory().route(message, core.routing());
+        return endpointIds == null
+                        || message.deliveryTimeMillis() > core.clock().millis()
+                ? () -> {}
+                : core.sends().expect(unit, message, endpointIds, client);
+    }
+
     /** Answers a non-persistent send at once if it is plainly admissible. Any other unit is passed to {@code offer}. */
     private PendingOutcome queue(EncodedUnit work, WorkUnit unit, Consumer<UnitOperation> offer) {
         AdmissionForecast.Claim claim = forecast.claim(work.messages(), unit.isAnsweredAtAdmission());
@@ -94,10 +116,10 @@ public final class Publishing {
                 unit.isAnsweredAtAdmission() && !work.messages().isEmpty()
                         ? core.sends()
                                 .add(
+                                        unit,
                                         work.messages().get(0).message(),
                                         claim.endpointIds(),
-                                        work.recorder().client(),
-                                        unit.isUnawaited())
+                                        work.recorder().client())
                         : null;
         UnitOperation operation = new UnitOperation(work, unit, send, onDecided, acceptor, core.timeoutMillis());
         OptionalLong version = claim.admissibleAtVersion();

@@ -18,7 +18,6 @@ import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.spi.consumer.PollLoop;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
@@ -56,6 +55,11 @@ record ControlledVpn(VpnSpi vpn, CallScope scope, ControlledClock clock, Faults 
     @Override
     public @Nullable PendingOutcome trySubmit(WorkUnit unit) {
         return null;
+    }
+
+    @Override
+    public Runnable expect(WorkUnit unit) {
+        return vpn.expect(unit);
     }
 
     @Override
@@ -203,11 +207,6 @@ record ControlledVpn(VpnSpi vpn, CallScope scope, ControlledClock clock, Faults 
     @Override
     public Predicate<Message> selector(String selector) {
         return vpn.selector(selector);
-    }
-
-    @Override
-    public Duration maxPollWait() {
-        return vpn.maxPollWait();
     }
 
     @Override

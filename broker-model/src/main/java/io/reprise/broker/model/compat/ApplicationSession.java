@@ -4,10 +4,8 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
-import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -90,11 +88,6 @@ record ApplicationSession(DeliverySession session) implements ConsumerSession {
     /** The public API has no such call, and only beans need it. */
     @Override
     public void releasePrefetched() {}
-
-    @Override
-    public CompletableFuture<Boolean> mayGet(TopicName destination) {
-        return CompletableFuture.completedFuture(true);
-    }
 
     @Override
     public void whenClosed(Runnable callback) {

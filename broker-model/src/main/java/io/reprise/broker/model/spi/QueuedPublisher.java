@@ -28,6 +28,7 @@ public final class QueuedPublisher implements Publisher {
 
     private final Function<WorkUnit, PendingOutcome> submit;
     private final Function<WorkUnit, @Nullable PendingOutcome> trySubmit;
+    private final Function<WorkUnit, Runnable> expect;
     private final Consumer<Message> publishDirect;
     private final SerialWork work;
     private final List<Request> queue = new ArrayList<>();
@@ -57,6 +58,7 @@ public final class QueuedPublisher implements Publisher {
         return new QueuedPublisher(
                 unit -> vpn.get().submit(unit),
                 unit -> vpn.get().trySubmit(unit),
+                unit -> vpn.get().expect(unit),
                 message -> vpn.get().live().publish(message),
                 executor);
     }
@@ -67,16 +69,18 @@ public final class QueuedPublisher implements Publisher {
 
     public QueuedPublisher(
             Function<WorkUnit, PendingOutcome> submit, Consumer<Message> publishDirect, Executor executor) {
-        this(submit, unit -> null, publishDirect, executor);
+        this(submit, unit -> null, unit -> () -> {}, publishDirect, executor);
     }
 
     private QueuedPublisher(
             Function<WorkUnit, PendingOutcome> submit,
             Function<WorkUnit, @Nullable PendingOutcome> trySubmit,
+            Function<WorkUnit, Runnable> expect,
             Consumer<Message> publishDirect,
             Executor executor) {
         this.submit = submit;
         this.trySubmit = trySubmit;
+        this.expect = expect;
         this.publishDirect = publishDirect;
         this.work = new SerialWork(
                 executor,
@@ -86,23 +90,24 @@ public final class QueuedPublisher implements Publisher {
 
     @Override
     public PendingOutcome submit(WorkUnit unit) {
-        PendingOutcome submitted = submitIfIdle(unit);
-        return submitted != null
-                ? submitted
-                : add(unit.publishes().stream().mapToLong(MessageMemory::bytes).sum(), () -> submit.apply(unit));
-    }
-
-    private @Nullable PendingOutcome submitIfIdle(WorkUnit unit) {
-        synchronized (this) {
-            if (queuedBytes > 0) {
-                return null;
-            }
-        }
+        Runnable expected;
         try {
-            return trySubmit.apply(unit);
+            PendingOutcome submitted = isIdle() ? trySubmit.apply(unit) : null;
+            if (submitted != null) {
+                return submitted;
+            }
+            expected = unit.isAnsweredAtAdmission() ? expect.apply(unit) : () -> {};
         } catch (RuntimeException e) {
             return failed(e);
         }
+        Request request =
+                add(unit.publishes().stream().mapToLong(MessageMemory::bytes).sum(), () -> submit.apply(unit));
+        var unused = request.started().thenRun(expected);
+        return request;
+    }
+
+    private synchronized boolean isIdle() {
+        return queuedBytes == 0;
     }
 
     @Override
@@ -129,7 +134,7 @@ public final class QueuedPublisher implements Publisher {
         callback.run();
     }
 
-    private PendingOutcome add(long sizeBytes, Supplier<PendingOutcome> action) {
+    private Request add(long sizeBytes, Supplier<PendingOutcome> action) {
         Request request = new Request(sizeBytes + REQUEST_OVERHEAD_BYTES, action, new CompletableFuture<>());
         synchronized (this) {
             queue.add(request);

@@ -11,7 +11,6 @@ import io.reprise.broker.model.spi.consumer.DeliverySettler;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.vpn.MessageVpn;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
@@ -29,6 +28,14 @@ public interface VpnSpi extends DeliverySettler {
     /** Like {@link #submit}, but never blocks. Returns null, without any effect, if submitting the unit could block. */
     @Nullable
     PendingOutcome trySubmit(WorkUnit unit);
+
+    /**
+     * Lets readers wait for a remote client's non-persistent send that is still to be submitted, because the client does not wait for the answer
+     * [LOG.md L5]. Call it in the order of the client's requests. Does not block, and has no effect on any other unit or on a node that does not own the VPN.
+     *
+     * @return to be run once the unit has been submitted or dropped
+     */
+    Runnable expect(WorkUnit unit);
 
     CommitOutcome prepare(Xid xid, WorkUnit unit);
 
@@ -93,9 +100,6 @@ public interface VpnSpi extends DeliverySettler {
      * @return false if the receive must return null, to end its loop
      */
     boolean awaitSends(Predicate<Message> wanted, long startNanos, PollLoop loop);
-
-    /** Returns how long a poll may wait for a non-persistent send; zero if polls never wait, or while the VPN is unavailable. Does not block. */
-    Duration maxPollWait();
 
     /** Returns the store of large bodies, for a {@link BodyUpload}. May wait for the VPN to have an owner. */
     BodyStoreSpi bodies();

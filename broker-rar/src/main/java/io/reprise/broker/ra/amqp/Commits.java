@@ -5,17 +5,11 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.consumer.DeliverySettler;
 import io.reprise.broker.model.spi.wire.CloseReason;
-import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.ra.wire.Acceptances;
 import io.reprise.broker.ra.wire.WireConnection;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** Tracks a connection's publishes and settlements until the engine reports their outcomes. */
 final class Commits {
@@ -26,7 +20,6 @@ final class Commits {
     private final FrameReader reader;
     private final List<Runnable> waiting = new ArrayList<>();
     private final Acceptances acceptances;
-    private final UnansweredSends unanswered = new UnansweredSends(System::nanoTime);
     private int pending;
     private long pendingBytes;
 
@@ -97,32 +90,6 @@ final class Commits {
         } else if (wasFull && !full) {
             reader.resume();
         }
-    }
-
-    /** Like {@link #track}, for a non-persistent send. Its client does not wait for the outcome, and may poll for the message at once. */
-    void trackUnawaited(TopicName destination, PendingOutcome commit, long bytes, Consumer<CommitOutcome> then) {
-        UnansweredSends.Send send = unanswered.add(destination, commit);
-        track(commit, bytes, outcome -> {
-            unanswered.remove(send);
-            then.accept(outcome);
-        });
-    }
-
-    /** Runs an action once the engine has answered the non-persistent sends so far to the wanted destinations, or has taken too long. Reading goes on. */
-    void afterUnawaitedSends(
-            Function<TopicName, CompletableFuture<Boolean>> isWanted, Duration maxWait, Runnable action) {
-        long leftNanos = unanswered.leftNanos(maxWait);
-        CompletableFuture<?> answered = leftNanos == 0 ? null : unanswered.answered(isWanted);
-        if (answered == null || answered.isDone()) {
-            action.run();
-            return;
-        }
-        Future<?> limit = wire.channel().eventLoop().schedule(action, leftNanos, TimeUnit.NANOSECONDS);
-        var unused = answered.thenRun(() -> wire.execute(() -> {
-            if (limit.cancel(false)) {
-                action.run();
-            }
-        }));
     }
 
     /** Runs an action when every tracked outcome is known, and reads no frames until then. */

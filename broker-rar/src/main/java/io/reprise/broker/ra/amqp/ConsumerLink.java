@@ -93,12 +93,7 @@ final class ConsumerLink extends OutgoingLink implements ConsumerHandler {
 
     @Override
     void drain() {
-        connection
-                .commits()
-                .afterUnawaitedSends(
-                        receiver()::mayGet,
-                        connection.vpn().maxPollWait(),
-                        () -> receiver().drain(unusedCredit -> wire.execute(() -> drained(unusedCredit))));
+        receiver().drain(unusedCredit -> wire.execute(() -> drained(unusedCredit)));
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.reprise.broker.ra.amqp;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
@@ -10,7 +9,6 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.ra.amqp.message.Address;
 import io.reprise.broker.ra.amqp.message.AmqpDecoder;
-import java.util.function.Consumer;
 import org.apache.qpid.protonj2.engine.IncomingDelivery;
 import org.apache.qpid.protonj2.engine.Receiver;
 import org.apache.qpid.protonj2.types.messaging.Accepted;
@@ -93,19 +91,13 @@ final class ProducerLink extends IncomingLink {
         PendingOutcome commit = message.deliveryMode().isGuaranteed()
                 ? connection.publisher().submit(WorkUnit.sending(message))
                 : connection.publisher().publishDirect(message);
-        Consumer<CommitOutcome> report = outcome -> {
+        connection.commits().track(commit, bytes, outcome -> {
             wire.release(bytes);
             if (outcome instanceof CommitOutcome.Rejected rejected) {
                 reject(transfer, AmqpErrors.of(rejected.code(), rejected.text()));
             } else {
                 answer(transfer, Accepted.getInstance());
             }
-        };
-        if (message.deliveryMode() == DeliveryMode.NON_PERSISTENT
-                && message.deliveryTimeMillis() <= wire.context().clock().millis()) {
-            connection.commits().trackUnawaited(message.topic(), commit, bytes, report);
-        } else {
-            connection.commits().track(commit, bytes, report);
-        }
+        });
     }
 }

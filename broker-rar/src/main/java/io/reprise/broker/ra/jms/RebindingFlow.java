@@ -8,12 +8,10 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
-import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Coordination;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -226,11 +224,6 @@ final class RebindingFlow implements ConsumerFlow {
         @Override
         public void releasePrefetched() {
             current.session().releasePrefetched();
-        }
-
-        @Override
-        public CompletableFuture<Boolean> mayGet(TopicName destination) {
-            return current.session().mayGet(destination);
         }
 
         @Override

@@ -12,7 +12,6 @@ import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.topic.TopicFilter;
-import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -33,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 public final class LiveFlow implements ConsumerFlow {
     private final InstantSource clock;
     private final LiveSource source;
-    private final TopicFilter topic;
     private final BiPredicate<PollLoop, Long> awaitSends;
     private final FailedChanges failedChanges;
     /** Lets one thread poll at a time, and guards the source and the released deliveries. */
@@ -49,11 +47,9 @@ public final class LiveFlow implements ConsumerFlow {
 
     private LiveFlow(
             Function<Runnable, LiveSource> subscribe,
-            TopicFilter topic,
             BiPredicate<PollLoop, Long> awaitSends,
             FailedChanges failedChanges,
             InstantSource clock) {
-        this.topic = topic;
         this.awaitSends = awaitSends;
         this.failedChanges = failedChanges;
         this.clock = clock;
@@ -84,7 +80,8 @@ public final class LiveFlow implements ConsumerFlow {
                     "none, because " + LiveSubscriptionSpec.NO_SELECTOR);
         }
         Predicate<Message> selects = vpn.selector(selector);
-        Predicate<Message> wanted = sent -> matches(topic, sent.topic()) && selects.test(sent);
+        Predicate<Message> wanted =
+                sent -> !sent.topic().isQueueTopic() && topic.matches(sent.topic()) && selects.test(sent);
         return new LiveFlow(
                 ready -> {
                     LiveSubscriber subscriber = new LiveSubscriber(vpn, topic, clientName, resumePosition, ready);
@@ -92,7 +89,6 @@ public final class LiveFlow implements ConsumerFlow {
                             ? new MirrorSource(subscriber, spec, clock)
                             : new MessageSource(subscriber, spec, selector);
                 },
-                topic,
                 (loop, startNanos) -> vpn.awaitSends(wanted, startNanos, loop),
                 resumePosition.failedChanges,
                 clock);
@@ -153,14 +149,6 @@ public final class LiveFlow implements ConsumerFlow {
             }
             return next;
         }
-    }
-
-    boolean mayGet(TopicName destination) {
-        return matches(topic, destination);
-    }
-
-    private static boolean matches(TopicFilter topic, TopicName destination) {
-        return !destination.isQueueTopic() && topic.matches(destination);
     }
 
     /** See {@link VpnSpi#awaitSends}. */

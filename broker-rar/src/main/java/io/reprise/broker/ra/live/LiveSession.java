@@ -5,11 +5,9 @@ import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.spi.consumer.Receive;
-import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -75,11 +73,6 @@ final class LiveSession implements ConsumerSession {
     public boolean present(Delivery taken) {
         flow.markPresented((LiveDelivery) taken);
         return true;
-    }
-
-    @Override
-    public CompletableFuture<Boolean> mayGet(TopicName destination) {
-        return CompletableFuture.completedFuture(flow.mayGet(destination));
     }
 
     @Override

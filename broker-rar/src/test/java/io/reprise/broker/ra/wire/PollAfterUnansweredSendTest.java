@@ -61,6 +61,26 @@ class PollAfterUnansweredSendTest {
         assertThat(consumer.receiveNoWait()).isNotNull();
     }
 
+    /** An event loop leaves such a message to a worker, and the poll must not overtake it. */
+    @ParameterizedTest(name = "{0} bytes on {1}")
+    @CsvSource({"100000, queue:jobs", "400000, queue:jobs", "1500000, queue:jobs", "400000, news"})
+    void waitsForALargeMessage(int bytes, String name) {
+        JMSContext context = connect(nodes);
+        JMSConsumer consumer = context.createConsumer(destination(context, name));
+        nodes.slowDownTheDisk(Duration.ofMillis(50));
+
+        context.createProducer()
+                .setDeliveryMode(DeliveryMode.NON_PERSISTENT)
+                .send(destination(context, name), new byte[bytes]);
+
+        assertThat(consumer.receiveNoWait()).isNotNull();
+    }
+
+    @Test
+    void doesNotWaitForAMessageThatItsSelectorRejects() {
+        assertPollsWhileCommitsHang(nodes, "queue:jobs", "queue:jobs", "colour = 'red'", 0);
+    }
+
     @ParameterizedTest(name = "sent to {0} with a delay of {2}, polling {1}")
     @CsvSource({
         "queue:orders, queue:jobs, 0",
@@ -71,7 +91,7 @@ class PollAfterUnansweredSendTest {
         "jobs, news?topicDelivery=direct, 0"
     })
     void doesNotWaitForAMessageThatItWouldNotGet(String target, String source, long delayMillis) {
-        assertPollsWhileCommitsHang(nodes, target, source, delayMillis);
+        assertPollsWhileCommitsHang(nodes, target, source, "", delayMillis);
     }
 
     @Nested
@@ -82,13 +102,41 @@ class PollAfterUnansweredSendTest {
 
         @Test
         void doesNotWait() {
-            assertPollsWhileCommitsHang(never, "queue:jobs", "queue:jobs", 0);
+            assertPollsWhileCommitsHang(never, "queue:jobs", "queue:jobs", "", 0);
         }
     }
 
-    private void assertPollsWhileCommitsHang(TwoNodes cluster, String target, String source, long delayMillis) {
+    @Nested
+    class IfACommitHangs {
+        @RegisterExtension
+        final TwoNodes limited = new TwoNodes(settings -> settings.withSendWait(Duration.ofSeconds(2)));
+
+        /** If each poll waited anew, the steps would take longer than any test may. */
+        @ParameterizedTest
+        @ValueSource(strings = {"queue:jobs", "news"})
+        void waitsOnlyOnce(String name) {
+            JMSContext context = connect(limited);
+            JMSConsumer consumer = context.createConsumer(destination(context, name));
+            CompletableFuture<Boolean> released = new CompletableFuture<>();
+            limited.store().slowAppends(released::join);
+            try {
+                assertThat(CompletableFuture.runAsync(() -> {
+                            for (int step = 0; step < 300; step++) {
+                                send(context, name, 0);
+                                assertThat(consumer.receiveNoWait()).isNull();
+                            }
+                        }))
+                        .succeedsWithin(SOON);
+            } finally {
+                released.complete(true);
+            }
+        }
+    }
+
+    private void assertPollsWhileCommitsHang(
+            TwoNodes cluster, String target, String source, String selector, long delayMillis) {
         JMSContext context = connect(cluster);
-        JMSConsumer consumer = context.createConsumer(destination(context, source));
+        JMSConsumer consumer = context.createConsumer(destination(context, source), selector);
         CompletableFuture<Boolean> begun = new CompletableFuture<>();
         CompletableFuture<Boolean> released = new CompletableFuture<>();
         cluster.store().slowAppends(() -> {

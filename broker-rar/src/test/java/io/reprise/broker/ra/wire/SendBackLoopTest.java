@@ -1,11 +1,15 @@
 package io.reprise.broker.ra.wire;
 
+import static io.reprise.broker.model.testing.Waits.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.ra.fake.TwoNodes;
 import jakarta.jms.CompletionListener;
 import jakarta.jms.DeliveryMode;
+import jakarta.jms.Destination;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSProducer;
@@ -94,6 +98,33 @@ class SendBackLoopTest {
         });
 
         assertThat(rounds).isBetween(3, ENDLESS - 1);
+    }
+
+    /** The broker answers a send with a duplicate id only after the commit in progress, and uploads a large body first. */
+    @ParameterizedTest(name = "{0} more bytes, to {1}")
+    @CsvSource({"0, queue", "0, another topic", "300000, queue"})
+    void endsAlthoughItsSendsAreAnsweredLate(int bytes, String target) {
+        assumeTrue(client.equals("amqp"), "In the server, such a send returns only with its answer");
+        store(3);
+        nodes.node(0).administration().addSubscription(EndpointKind.QUEUE, "orders", TopicFilter.of("retry"));
+        JMSConsumer consumer = consumer();
+        Destination back = target.equals("queue") ? context.createQueue("orders") : context.createTopic("retry");
+        JMSProducer producer = context.createProducer().setDeliveryMode(DeliveryMode.NON_PERSISTENT);
+        CompletableFuture<Boolean> released = new CompletableFuture<>();
+        nodes.store().slowAppends(released::join);
+
+        try {
+            assertThat(CompletableFuture.supplyAsync(() -> Stream.generate(() -> poll(consumer))
+                            .takeWhile(Objects::nonNull)
+                            .map(body ->
+                                    producer.setProperty("_AMQ_DUPL_ID", body).send(back, body + " ".repeat(bytes)))
+                            .toList()
+                            .size()))
+                    .succeedsWithin(SOON)
+                    .isEqualTo(3);
+        } finally {
+            released.complete(true);
+        }
     }
 
     @Test

@@ -12,14 +12,12 @@ import io.reprise.broker.model.spi.consumer.Receive;
 import io.reprise.broker.model.spi.consumer.RemoteSession;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
 import io.reprise.broker.model.spi.memory.MemoryUse;
-import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.work.Uninterruptibly;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -180,11 +178,6 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     /** Returns how long the owner may make this session wait for this node's sends. A bean only lingers, and waits for none. */
     private long sendWaitNanos() {
         return isBean ? 0 : SendBarrier.of(owner.link()).waitAtOwner().toNanos();
-    }
-
-    @Override
-    public CompletableFuture<Boolean> mayGet(TopicName destination) {
-        return flow.ownSends.mayGet(destination);
     }
 
     /** Call it without the monitor. An owner that has not answered is not asked again. */

@@ -25,20 +25,14 @@ final class OwnSends {
     /** The endpoint's subscriptions and selector, and whether the flow is active, are read again after this time. */
     private static final long MAX_AGE_NANOS = Duration.ofSeconds(1).toNanos();
 
-    private static final Filter NOTHING = new Filter(topic -> false, sent -> false);
+    private static final Predicate<Message> NOTHING = sent -> false;
 
     private final LinkedFlow flow;
     private final Caller caller;
 
     // Guarded by the monitor.
-    private @Nullable CompletableFuture<Filter> filter;
+    private @Nullable CompletableFuture<Predicate<Message>> filter;
     private long filterNanos;
-
-    private record Filter(Predicate<TopicName> topics, Predicate<Message> selectors) {
-        boolean accepts(Message sent) {
-            return topics.test(sent.topic()) && selectors.test(sent);
-        }
-    }
 
     OwnSends(LinkedFlow flow, Caller caller) {
         this.flow = flow;
@@ -60,20 +54,14 @@ final class OwnSends {
                                         own.get(0).message().topic()))) {
             return false;
         }
-        CompletableFuture<Filter> read = filter();
+        CompletableFuture<Predicate<Message>> read = filter();
         Uninterruptibly.awaitDone(read, barrier.waitAtOwner().toNanos());
-        Filter known = read.getNow(NOTHING);
+        Predicate<Message> accepts = read.getNow(NOTHING);
         return own.stream()
-                .filter(send -> known.accepts(send.message()))
+                .filter(send -> accepts.test(send.message()))
                 .reduce((earlier, later) -> later)
                 .filter(ReturnedSend::await)
                 .isPresent();
-    }
-
-    CompletableFuture<Boolean> mayGet(TopicName destination) {
-        return destination.isQueueTopic()
-                ? CompletableFuture.completedFuture(isThisQueue(destination))
-                : filter().thenApply(known -> known.topics().test(destination));
     }
 
     private boolean mayArrive(Message sent) {
@@ -86,7 +74,7 @@ final class OwnSends {
     }
 
     /** A worker asks the owner, because that call has no time limit. If it fails, the flow is ending. */
-    private synchronized CompletableFuture<Filter> filter() {
+    private synchronized CompletableFuture<Predicate<Message>> filter() {
         if (filter == null || (filter.isDone() && System.nanoTime() - filterNanos > MAX_AGE_NANOS)) {
             filterNanos = System.nanoTime();
             filter = CompletableFuture.supplyAsync(this::readFilter, flow.owner::execute)
@@ -95,7 +83,7 @@ final class OwnSends {
         return filter;
     }
 
-    private Filter readFilter() {
+    private Predicate<Message> readFilter() {
         return RoutedManagement.over(flow.owner.link())
                 .endpoints(caller)
                 .endpoint(flow.request.kind(), flow.request.endpointName())
@@ -104,11 +92,11 @@ final class OwnSends {
                 .orElse(NOTHING);
     }
 
-    private Filter acceptedBy(EndpointView view) {
+    private Predicate<Message> acceptedBy(EndpointView view) {
         FilterSet topics = FilterSet.of(view.subscriptions());
-        return new Filter(
-                topic -> topic.isQueueTopic() || topics.matches(topic),
-                selecting(view.settings().selector()).and(selecting(flow.request.selector())));
+        return selecting(view.settings().selector())
+                .and(selecting(flow.request.selector()))
+                .and(sent -> sent.topic().isQueueTopic() || topics.matches(sent.topic()));
     }
 
     private static Predicate<Message> selecting(String text) {

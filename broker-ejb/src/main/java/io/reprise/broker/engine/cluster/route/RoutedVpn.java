@@ -32,7 +32,6 @@ import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.vpn.Caller;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -88,10 +87,21 @@ record RoutedVpn(
                 : () -> SendKind.ORDINARY;
     }
 
-    /** The owner may change at any time, and a send to another node waits for credit. */
+    /** A send to another node goes at once if it can, so that its client's next poll follows it on the link. */
     @Override
     public @Nullable PendingOutcome trySubmit(WorkUnit unit) {
-        return null;
+        boolean isPlain = !unit.publishes().isEmpty()
+                && unit.acknowledgements().isEmpty()
+                && unit.publishes().stream().allMatch(message -> message.largeBody() == null)
+                && unit.publishes().stream().mapToLong(Message::bodyLength).sum() <= LargeBody.CHUNK_BYTES;
+        return isPlain
+                ? vpn.sends().trySubmit(new SendRequest(Step.COMMIT, caller, clientName, null, unit), local)
+                : null;
+    }
+
+    @Override
+    public Runnable expect(WorkUnit unit) {
+        return vpn.route().target() instanceof Target.Local ? local.expect(unit) : () -> {};
     }
 
     /** Uploads large bodies first, so that a request carries only references to them. */
@@ -251,13 +261,6 @@ record RoutedVpn(
     @Override
     public NetworkReceivers openRemoteConnection(Executor executor) {
         return new NetworkReceivers(this, new RoutedConnection(), executor);
-    }
-
-    @Override
-    public Duration maxPollWait() {
-        return vpn.route().target() instanceof Target.Remote owner
-                ? SendBarrier.of(owner.link()).maxPollWait()
-                : local.maxPollWait();
     }
 
     @Override

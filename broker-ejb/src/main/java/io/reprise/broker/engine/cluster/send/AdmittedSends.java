@@ -11,15 +11,17 @@ import io.reprise.broker.engine.deliver.ReturnedSend;
 import io.reprise.broker.engine.deliver.ReturnedSends;
 import io.reprise.broker.engine.deliver.SendBacks;
 import io.reprise.broker.engine.deliver.SendKind;
-import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.work.Uninterruptibly;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * overtake them and stores nothing. It sends one such <em>probe</em> at a time, for all readers. Guarded by its monitor.
  */
 final class AdmittedSends implements LinkHandler, SendBarrier {
-    /** So many sends begin a probe without a reader. Beyond them, the owner's intake bounds those that are admitted while a probe is open. */
+    /** So many sends begin a probe without a reader. Beyond them, the owner's intake bounds those that are admitted while a probe is open, and {@link SendQueue} the unanswered ones. */
     private static final int MAX_UNPROBED = 256;
 
     private static final byte[] NO_BODY = {};
@@ -48,6 +50,9 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     /** Those that no probe has confirmed, which the owner may have applied long ago, and those of the latest probe, which a receive may have missed. */
     private final ReturnedSends<Send> sends;
 
+    /** Those that the owner has not answered, oldest first. */
+    private final Set<Send> unanswered = new LinkedHashSet<>();
+
     private int unprobed;
     private @Nullable Long latestAdmittedNanos;
     private long probeStartNanos;
@@ -57,13 +62,25 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     private long confirmedNanos = System.nanoTime();
 
     private final class Send extends ReturnedSend {
-        Send(Message headers, String clientName, long senderThreadId, Supplier<SendKind> kind) {
-            super(headers, clientName, senderThreadId, kind);
+        /** Completes with the time of the owner's answer. */
+        final CompletableFuture<Long> answered = new CompletableFuture<>();
+
+        Send(SendRequest request, Thread sender, Supplier<SendKind> kind) {
+            super(
+                    request.unit().publishes().get(0).withBody(NO_BODY),
+                    Objects.requireNonNullElse(request.clientName(), ""),
+                    sender.getId(),
+                    kind);
+        }
+
+        boolean wasAnsweredBefore(long nanos) {
+            return answered.isDone() && answered.join() - nanos < 0;
         }
 
         @Override
         public boolean await() {
-            return awaitApplied(nanos(), settings.sendWait());
+            return (answered.isDone() || Uninterruptibly.awaitDone(answered, nanosLeftForAnswers()))
+                    && awaitApplied(answered.join(), settings.sendWait());
         }
     }
 
@@ -74,22 +91,58 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
         this.sends = new ReturnedSends<>(settings.pollWait());
     }
 
-    /** Call it when the owner has admitted a send, before the sender is answered. Does not block. */
-    void admitted(SendRequest request, Thread sender, Supplier<SendKind> kind) {
-        Message headers = request.unit().publishes().get(0).withBody(NO_BODY);
+    /**
+     * Registers a non-persistent send from when it may have returned: a thread's when it is admitted, and a remote client's at once. Does not block.
+     *
+     * @return the answer, which the sender may then be given
+     */
+    CompletableFuture<CommitOutcome> track(
+            SendRequest request, Thread sender, Supplier<SendKind> kind, CompletableFuture<CommitOutcome> answer) {
+        Send early = request.isUnawaitedByClient() ? add(request, sender, kind) : null;
+        return answer.whenComplete((outcome, failure) -> {
+            if (outcome instanceof CommitOutcome.Admitted) {
+                admitted(early == null ? add(request, sender, kind) : early);
+            } else if (early != null) {
+                failed(early);
+            }
+        });
+    }
+
+    private synchronized Send add(SendRequest request, Thread sender, Supplier<SendKind> kind) {
+        Send send = new Send(request, sender, kind);
+        sends.add(send);
+        unanswered.add(send);
+        return send;
+    }
+
+    private void admitted(Send send) {
         boolean needsProbe;
         synchronized (this) {
-            Send send = new Send(headers, Objects.requireNonNullElse(request.clientName(), ""), sender.getId(), kind);
-            sends.add(send);
-            latestAdmittedNanos = send.nanos();
+            latestAdmittedNanos = System.nanoTime();
             if (unprobedSinceNanos == null) {
                 unprobedSinceNanos = latestAdmittedNanos;
             }
+            unanswered.remove(send);
+            send.answered.complete(latestAdmittedNanos);
             needsProbe = ++unprobed >= MAX_UNPROBED;
         }
         if (needsProbe) {
             probeIfNeeded(System.nanoTime());
         }
+    }
+
+    private synchronized void failed(Send send) {
+        sends.remove(send);
+        unanswered.remove(send);
+        send.answered.complete(System.nanoTime());
+    }
+
+    /** The limit runs from the oldest unanswered send, so no reader waits once the owner's commit hangs. */
+    private synchronized long nanosLeftForAnswers() {
+        long waitedNanos = unanswered.isEmpty()
+                ? 0
+                : System.nanoTime() - unanswered.iterator().next().nanos();
+        return Math.max(0, settings.sendWait().toNanos() - waitedNanos);
     }
 
     @Override
@@ -114,25 +167,20 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
                 ? List.of()
                 : sends.before(
                         startNanos, send -> latestId.equals(send.message().messageId()));
-        return send -> send.nanos() - seenNanos >= 0
+        return send -> !send.wasAnsweredBefore(seenNanos)
                 && (received.isEmpty() || send.nanos() - received.get(0).nanos() > 0);
     }
 
     /** As on the owner, nobody waits for a send that has taken longer than the limit. */
     private synchronized long seenNanos(long startNanos) {
         long oldestNanos = System.nanoTime() - settings.sendWait().toNanos();
-        sends.removeBefore(oldestNanos);
+        sends.removeWhile(send -> send.wasAnsweredBefore(oldestNanos));
         return hasConfirmedSince(startNanos) ? oldestNanos : confirmedNanos;
     }
 
     @Override
-    public Duration maxPollWait() {
-        return settings.maxPollWait();
-    }
-
-    @Override
     public synchronized Duration waitAtOwner() {
-        Duration limit = maxPollWait();
+        Duration limit = settings.maxPollWait();
         return latestAdmittedNanos != null && System.nanoTime() - latestAdmittedNanos < limit.toNanos()
                 ? limit
                 : Duration.ZERO;
@@ -196,7 +244,7 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     }
 
     private synchronized void endProbe() {
-        sends.removeBefore(confirmedNanos);
+        sends.removeWhile(send -> send.wasAnsweredBefore(confirmedNanos));
         confirmedNanos = probeStartNanos;
         probedSinceNanos = null;
         probeEndNanos = System.nanoTime();

@@ -32,13 +32,16 @@ final class HostedSends implements LinkHandler {
     private final SendService service;
     private final Link link;
     private final OwnedEpoch epoch;
-    private final Queue<ReceivedRequest> ordered = new ConcurrentLinkedQueue<>();
+    private final Queue<OrderedRequest> ordered = new ConcurrentLinkedQueue<>();
     private final SerialWork work;
 
     /** The slots that are leased over this link, by their ids. */
     private final Map<Long, SlotLease.Id> leases = new ConcurrentHashMap<>();
 
     private record ReceivedRequest(SendRequest request, List<Long> handles, Reply reply, long arrivedNanos) {}
+
+    /** @param whenStarted the result of {@link VpnSpi#expect} */
+    private record OrderedRequest(ReceivedRequest received, Runnable whenStarted) {}
 
     HostedSends(SendService service, Link link, OwnedEpoch epoch) {
         this.service = service;
@@ -58,9 +61,21 @@ final class HostedSends implements LinkHandler {
         if (request.unit().publishes().isEmpty()) {
             start(received);
         } else {
-            ordered.add(received);
+            ordered.add(new OrderedRequest(received, expect(request)));
             work.signal();
         }
+    }
+
+    /** A poll of the same client may be the link's next frame. */
+    private Runnable expect(SendRequest request) {
+        return request.isUnawaitedByClient() && !epoch.isEnding()
+                ? connection(request).expect(request.unit())
+                : () -> {};
+    }
+
+    private VpnSpi connection(SendRequest request) {
+        VpnSpi vpn = service.engine().connection(request.caller());
+        return request.clientName() == null ? vpn : vpn.named(request.clientName());
     }
 
     private Delivery delivery(long handle) {
@@ -73,17 +88,25 @@ final class HostedSends implements LinkHandler {
     }
 
     private void startOrdered() {
-        for (ReceivedRequest next = ordered.poll(); next != null; next = ordered.poll()) {
-            if (System.nanoTime() - next.arrivedNanos() < service.timeout().toNanos()) {
-                start(next);
-            } else {
-                answer(
-                        next,
-                        new Rejected(
-                                ErrorCode.BACK_PRESSURE,
-                                "not stored: still queued after publishTimeout, "
-                                        + service.timeout().toMillis() + " ms"));
+        for (OrderedRequest next = ordered.poll(); next != null; next = ordered.poll()) {
+            try {
+                startIfInTime(next.received());
+            } finally {
+                next.whenStarted().run();
             }
+        }
+    }
+
+    private void startIfInTime(ReceivedRequest received) {
+        if (System.nanoTime() - received.arrivedNanos() < service.timeout().toNanos()) {
+            start(received);
+        } else {
+            answer(
+                    received,
+                    new Rejected(
+                            ErrorCode.BACK_PRESSURE,
+                            "not stored: still queued after publishTimeout, "
+                                    + service.timeout().toMillis() + " ms"));
         }
     }
 
@@ -101,8 +124,7 @@ final class HostedSends implements LinkHandler {
             if (epoch.isEnding() || !link.isOpen()) {
                 throw new NotExecutedException("The link to the owner of VPN '" + link.vpnName() + "' is ending");
             }
-            VpnSpi vpn = service.engine().connection(request.caller());
-            PendingOutcome pending = request.run(request.clientName() == null ? vpn : vpn.named(request.clientName()));
+            PendingOutcome pending = request.run(connection(request));
             if (request.slot() != null) {
                 trackLease(request.slot());
             }

@@ -46,9 +46,7 @@ final class PendingSend implements PendingOutcomeSpi {
     void attempt(Target target, Consumer<@Nullable CommitOutcome> listener) {
         try {
             if (target instanceof Target.Remote owner) {
-                var unused = owner.link()
-                        .request(ServiceId.SEND, request.encode(owner.link(), acknowledged))
-                        .thenApply(answer -> noteIfAdmitted(request.readAnswer(answer), owner.link()))
+                var unused = sendOver(owner.link())
                         .whenComplete((answer, failure) ->
                                 listener.accept(failure == null ? answer : outcomeOf(failure.getCause())));
             } else {
@@ -66,11 +64,12 @@ final class PendingSend implements PendingOutcomeSpi {
         }
     }
 
-    private CommitOutcome noteIfAdmitted(CommitOutcome outcome, Link link) {
-        if (outcome instanceof CommitOutcome.Admitted) {
-            link.handler(AdmittedSends.class).admitted(request, sender, kind);
-        }
-        return outcome;
+    private CompletableFuture<CommitOutcome> sendOver(Link link) {
+        CompletableFuture<CommitOutcome> answer =
+                link.request(ServiceId.SEND, request.encode(link, acknowledged)).thenApply(request::readAnswer);
+        return request.unit().isAnsweredAtAdmission()
+                ? link.handler(AdmittedSends.class).track(request, sender, kind, answer)
+                : answer;
     }
 
     private static @Nullable CommitOutcome outcomeOf(@Nullable Throwable failure) {

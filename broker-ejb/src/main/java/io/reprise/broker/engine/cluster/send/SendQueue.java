@@ -99,6 +99,28 @@ public final class SendQueue {
         return send;
     }
 
+    /** Like {@link #submit}, for a request without acknowledgements. Returns null, without any effect, unless it can go to another node at once. */
+    public @Nullable PendingOutcome trySubmit(SendRequest request, VpnSpi local) {
+        PendingSend send = new PendingSend(request, local, List.of(), () -> SendKind.ORDINARY);
+        Queued queued;
+        Target owner;
+        synchronized (this) {
+            owner = route.target();
+            queued = new Queued(++lastNumber, request.sizeBytes(), send);
+            if (!(owner instanceof Target.Remote)
+                    || !waiting.isEmpty()
+                    || resuming
+                    || !hasCredit()
+                    || claim(owner, queued) == null) {
+                return null;
+            }
+            usedBytes += queued.creditBytes();
+            memory.set(usedBytes);
+        }
+        start(queued, owner);
+        return send;
+    }
+
     /** Returns the owner that all the deliveries came from; null if their owners differ or it is gone. */
     private @Nullable Target originOf(List<LinkedDelivery> linked, boolean anyLocal) {
         Target target = route.target();
@@ -150,7 +172,7 @@ public final class SendQueue {
         Target target;
         synchronized (this) {
             queued = new Queued(++lastNumber, creditBytes, send);
-            target = waiting.isEmpty() && !resuming ? claimTarget(queued) : null;
+            target = waiting.isEmpty() && !resuming ? claim(route.target(), queued) : null;
             if (target == null) {
                 waiting.add(queued);
             }
@@ -176,8 +198,7 @@ public final class SendQueue {
     }
 
     /** A new owner is used only once the previous one can no longer hand a request back, which preserves the order. */
-    private synchronized @Nullable Target claimTarget(Queued queued) {
-        Target target = route.target();
+    private synchronized @Nullable Target claim(@Nullable Target target, Queued queued) {
         if (target == null || (target.equals(current) ? currentRefuses : !running.isEmpty())) {
             return null;
         }
@@ -239,7 +260,7 @@ public final class SendQueue {
         if (refusal != null) {
             return () -> finish(queued, new Rejected(refusal.code(), String.valueOf(refusal.getMessage())));
         }
-        Target target = claimTarget(queued);
+        Target target = claim(route.target(), queued);
         if (target == null) {
             return null;
         }

@@ -73,6 +73,11 @@ public record SendRequest(
         };
     }
 
+    /** Whether it is a remote client's non-persistent send, which may have returned to that client before it is answered. */
+    boolean isUnawaitedByClient() {
+        return unit.isAnsweredAtAdmission() && unit.publishes().get(0).origin() != null;
+    }
+
     byte[] encodeAnswer(CommitOutcome outcome) {
         return slot == null ? OutcomeCodec.encode(outcome) : slot.encodeAnswer(outcome);
     }

@@ -1,10 +1,8 @@
 package io.reprise.broker.model.spi.consumer;
 
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -84,9 +82,6 @@ public interface ConsumerSession extends AutoCloseable {
     /** Returns this session's delivery with the token; null if it needs no more settlement. */
     @Nullable
     Delivery find(long token);
-
-    /** Completes with false if only a divert could bring a message that is sent there. Any thread may call it. Does not block. */
-    CompletableFuture<Boolean> mayGet(TopicName destination);
 
     /** Runs the callback once, when {@link #takeNow} may succeed after returning null, or the flow has ended. The callback must not block. */
     void whenAvailable(Runnable wakeUp);

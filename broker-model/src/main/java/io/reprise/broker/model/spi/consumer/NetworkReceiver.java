@@ -8,10 +8,8 @@ import io.reprise.broker.model.logging.RepeatedFailures;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
-import io.reprise.broker.model.topic.TopicName;
 import java.time.InstantSource;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -45,11 +43,6 @@ public final class NetworkReceiver extends CreditReceiver {
     /** Whether it reads a subscription without a queue, to which a message cannot be released. */
     public boolean isLive() {
         return remote == null;
-    }
-
-    /** See {@link ConsumerSession#mayGet}. */
-    public CompletableFuture<Boolean> mayGet(TopicName destination) {
-        return session.mayGet(destination);
     }
 
     /** Synchronized, so that the session never learns of credit that was revoked meanwhile. */
