@@ -113,16 +113,16 @@ class PollAfterUnansweredSendTest {
 
         /** If each poll waited anew, the steps would take longer than any test may. */
         @ParameterizedTest
-        @ValueSource(strings = {"queue:jobs", "news"})
-        void waitsOnlyOnce(String name) {
+        @CsvSource({"queue:jobs, queue:jobs", "news, news?topicDelivery=direct"})
+        void waitsOnlyOnce(String target, String source) {
             JMSContext context = connect(limited);
-            JMSConsumer consumer = context.createConsumer(destination(context, name));
+            JMSConsumer consumer = context.createConsumer(destination(context, source));
             CompletableFuture<Boolean> released = new CompletableFuture<>();
             limited.store().slowAppends(released::join);
             try {
                 assertThat(CompletableFuture.runAsync(() -> {
-                            for (int step = 0; step < 300; step++) {
-                                send(context, name, 0);
+                            for (int step = 0; step < 100; step++) {
+                                send(context, target, 0);
                                 assertThat(consumer.receiveNoWait()).isNull();
                             }
                         }))

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * overtake them and stores nothing. It sends one such <em>probe</em> at a time, for all readers. Guarded by its monitor.
  */
 final class AdmittedSends implements LinkHandler, SendBarrier {
-    /** So many sends begin a probe without a reader. Beyond them, the owner's intake bounds those that are admitted while a probe is open, and {@link SendQueue} the unanswered ones. */
+    /** So many sends begin a probe without a reader. Beyond them, the owner's intake bounds those that are admitted while a probe is open. */
     private static final int MAX_UNPROBED = 256;
 
     private static final byte[] NO_BODY = {};
@@ -50,7 +50,7 @@ final class AdmittedSends implements LinkHandler, SendBarrier {
     /** Those that no probe has confirmed, which the owner may have applied long ago, and those of the latest probe, which a receive may have missed. */
     private final ReturnedSends<Send> sends;
 
-    /** Those that the owner has not answered, oldest first. */
+    /** Those that the owner has not answered, oldest first. The credit of {@link SendQueue} bounds them. */
     private final Set<Send> unanswered = new LinkedHashSet<>();
 
     private int unprobed;
