@@ -93,8 +93,8 @@ public final class GaleraCluster implements AutoCloseable {
         for (int i = 0; i < SIZE; i++) {
             String name = "member" + (i + 1);
             Files.createDirectories(folder.resolve(name).resolve("data"));
-            members.add(
-                    new GaleraMember(folder.resolve(name), logs.resolve(name + ".log"), ports.get(i), peers, password));
+            members.add(new GaleraMember(
+                    folder.resolve(name), logs.resolve(name + ".log"), ports.get(i), peers, password, members));
         }
         GaleraInstallation.install(folder.resolve("member1/data"), password, logs.resolve("install.log"));
         GaleraInstallation.changeOwnerToServerUser(folder);

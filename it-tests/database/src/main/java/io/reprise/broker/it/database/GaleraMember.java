@@ -1,6 +1,10 @@
 package io.reprise.broker.it.database;
 
 import io.reprise.broker.it.process.ChildProcess;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -10,6 +14,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One server of a {@link GaleraCluster}. Used by one thread at a time. */
@@ -19,6 +24,8 @@ public final class GaleraMember {
             "evs.suspect_timeout=PT3S;evs.install_timeout=PT4S;evs.keepalive_period=PT0.5S;evs.inactive_check_period=PT0.25S";
 
     private static final String POSITION = "Recovered position: ";
+    private static final String FORGETTING = " forgetting ";
+    private static final String FORGOTTEN = " cleaning up ";
     private static final Duration SYNC_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration POLL = Duration.ofMillis(50);
 
@@ -27,17 +34,19 @@ public final class GaleraMember {
     private final Ports ports;
     private final String peers;
     private final String password;
+    private final List<GaleraMember> members;
     private @Nullable ChildProcess process;
     private boolean isolated;
 
     record Ports(int sql, int group, int incrementalTransfer, int fullTransfer) {}
 
-    GaleraMember(Path folder, Path log, Ports ports, String peers, String password) {
+    GaleraMember(Path folder, Path log, Ports ports, String peers, String password, List<GaleraMember> members) {
         this.folder = folder;
         this.log = log;
         this.ports = ports;
         this.peers = peers;
         this.password = password;
+        this.members = members;
     }
 
     public int port() {
@@ -77,12 +86,42 @@ public final class GaleraMember {
         if (!process().isAlive()) {
             launch("--wsrep-start-position=" + recoverPosition());
         } else if (isolated) {
+            awaitForgotten();
             execute("SET GLOBAL wsrep_provider_options = 'gmcast.isolate=0'");
         } else {
+            awaitForgotten();
             process().resume();
         }
         isolated = false;
         awaitSynced();
+    }
+
+    /**
+     * The others refuse an excluded member for {@code gmcast.time_wait}. If it returns as that ends, one may accept it and the other not, and
+     * all three can then lose their quorum for some seconds. That would be a second fault.
+     */
+    private void awaitForgotten() {
+        long deadlineNanos = System.nanoTime() + SYNC_TIMEOUT.toNanos();
+        while (members.stream().anyMatch(other -> other.isForgetting(this))) {
+            if (process().awaitExit(POLL) || System.nanoTime() - deadlineNanos > 0) {
+                throw new DatabaseFailure(
+                        "The other Galera members still refuse this one, see their logs beside " + log);
+            }
+        }
+    }
+
+    /** Only the log tells. */
+    private boolean isForgetting(GaleraMember excluded) {
+        String address = "(tcp://127.0.0.1:" + excluded.ports.group() + ")";
+        try (Stream<String> lines = Files.lines(log, StandardCharsets.ISO_8859_1)) {
+            return process().isAlive()
+                    && lines.filter(line ->
+                                    line.endsWith(address) && (line.contains(FORGETTING) || line.contains(FORGOTTEN)))
+                            .reduce("", (earlier, later) -> later)
+                            .contains(FORGETTING);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     /** Starts a killed member without recovering its replication position, so that it copies all data from another. */
