@@ -11,6 +11,7 @@ import jakarta.servlet.ServletException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -94,6 +95,11 @@ public final class HttpServer implements BeforeEachCallback, AfterEachCallback {
 
     private WebDeployment deployment() {
         return Objects.requireNonNull(deployment, "not registered as an extension");
+    }
+
+    /** See {@link ConnectionCutter#cutNext}. */
+    public CompletableFuture<Boolean> cutNextRequest(boolean closesStream) {
+        return deployment().cutter().cutNext(closesStream);
     }
 
     /** Triggers the keep-alive of live streams. */

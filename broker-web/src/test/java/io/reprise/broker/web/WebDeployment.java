@@ -67,6 +67,7 @@ public final class WebDeployment implements AutoCloseable {
     private final WebSettings settings;
     private final RepriseApplication application = new RepriseApplication(this::broker, this::now);
     private final ManualTickExecutor executor = new ManualTickExecutor();
+    private final ConnectionCutter cutter = new ConnectionCutter();
     private final PathHandler paths = Handlers.path();
     private final Undertow server;
     private @Nullable DeploymentManager deployment;
@@ -117,6 +118,10 @@ public final class WebDeployment implements AutoCloseable {
 
     HttpHandler handler() {
         return paths;
+    }
+
+    ConnectionCutter cutter() {
+        return cutter;
     }
 
     ManualTickExecutor executor() {
@@ -229,6 +234,7 @@ public final class WebDeployment implements AutoCloseable {
                 .addServlet(
                         Servlets.servlet("error-page", ErrorPageServlet.class).addMapping("/error-page"))
                 .addOuterHandlerChainWrapper(WebDeployment::applyHandlersConf)
+                .addInnerHandlerChainWrapper(cutter::around)
                 .addServlet(Servlets.servlet(
                                 "console-session",
                                 SessionServlet.class,

@@ -90,7 +90,7 @@ public final class JsonFields {
     /** Reads the whole stream. Throws PARSE_ERROR if it exceeds {@code maxBytes} or cannot be read to its end. */
     public static byte[] readBytes(InputStream in, int maxBytes) {
         try {
-            byte[] bytes = in.readNBytes(maxBytes + 1);
+            byte[] bytes = RequestBodies.read(in, maxBytes + 1);
             if (bytes.length > maxBytes) {
                 throw BrokerException.refused(
                         ErrorCode.PARSE_ERROR,

@@ -158,7 +158,7 @@ public record PayloadType(
             throw tooBig(contentLength + " bytes");
         }
         try {
-            byte[] bytes = body.readNBytes(MAX_BYTES + 1);
+            byte[] bytes = RequestBodies.read(body, MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
                 throw tooBig("more than " + MAX_BYTES + " bytes");
             }

@@ -1,5 +1,6 @@
 package io.reprise.broker.web.messaging;
 
+import static io.reprise.broker.model.testing.Waits.SOON;
 import static io.reprise.broker.web.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +12,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -98,6 +100,29 @@ class RawRequestsTest {
                 "rest/v1/default/QUEUE/q/" + path, "Content-Type: application/json\r\nContent-Length: 20\r\n\r\n{}")) {
             socket.shutdownOutput();
             socket.getInputStream().readAllBytes();
+        }
+
+        assertNothingHappened();
+    }
+
+    /** An empty body is valid on each of these paths. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            TOPIC/a           | Content-Type: text/plain~Content-Length: 10~~
+            TOPIC/a           | Content-Type: text/plain~Content-Length: 10~~half
+            TOPIC/a           | Content-Type: text/plain~Transfer-Encoding: chunked~~4~half~
+            TOPIC/a           | Content-Type: text/plain; charset=latin1~Content-Length: 10~~half
+            TOPIC/a           | Solace-Delivery-Mode: Direct~Content-Length: 10~~half
+            QUEUE/q/consumers | Content-Type: application/json~Content-Length: 20~~
+            QUEUE/q/consumers | Content-Type: application/json~Transfer-Encoding: chunked~~
+            """)
+    void aRequestThatTheServerCutsOffHasNoEffect(String path, String headersAndBody) throws IOException {
+        for (boolean closesStream : List.of(false, true)) {
+            CompletableFuture<Boolean> handled = server.cutNextRequest(closesStream);
+
+            try (Socket unused = sendRaw("rest/v1/default/" + path, headersAndBody.replace("~", "\r\n"))) {
+                assertThat(handled).succeedsWithin(SOON);
+            }
         }
 
         assertNothingHappened();
