@@ -5,24 +5,31 @@ import io.undertow.server.HttpHandler;
 import io.undertow.server.HttpServerExchange;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.xnio.IoUtils;
 import org.xnio.conduits.AbstractStreamSourceConduit;
 import org.xnio.conduits.StreamSourceConduit;
 
-/** Closes a connection while the application waits for more of a request's body, as a server that stops does. */
-final class ConnectionCutter {
+/** Closes a connection during a request, as a server that stops does. */
+public final class ConnectionCutter {
     private final AtomicReference<@Nullable Cut> asked = new AtomicReference<>();
 
-    private record Cut(boolean closesStream, CompletableFuture<Boolean> handled) {}
+    /** In a server, a race decides between these. */
+    public enum Moment {
+        /** The application has not begun. */
+        BEFORE_HANDLING,
+        /** The application waits for more of the body. */
+        WHILE_READING,
+        /** Undertow also closes the servlet's stream before that reader goes on. */
+        WHILE_READING_WITH_STREAM
+    }
 
-    /**
-     * Cuts off the next request. Completes when the application has handled it.
-     *
-     * @param closesStream whether Undertow also closes the servlet's stream before the reader goes on. In a server, that is a race
-     */
-    CompletableFuture<Boolean> cutNext(boolean closesStream) {
-        Cut cut = new Cut(closesStream, new CompletableFuture<>());
+    private record Cut(Moment moment, Consumer<HttpServerExchange> close, CompletableFuture<Boolean> handled) {}
+
+    /** Cuts off the next request. Completes when the application has handled it. */
+    CompletableFuture<Boolean> cutNext(Moment moment, Consumer<HttpServerExchange> close) {
+        Cut cut = new Cut(moment, close, new CompletableFuture<>());
         asked.set(cut);
         return cut.handled();
     }
@@ -34,7 +41,11 @@ final class ConnectionCutter {
                 application.handleRequest(exchange);
                 return;
             }
-            exchange.addRequestWrapper((source, same) -> new Cutting(source.create(), exchange, cut.closesStream()));
+            if (cut.moment() == Moment.BEFORE_HANDLING) {
+                cut.close().accept(exchange);
+            } else {
+                exchange.addRequestWrapper((source, same) -> new Cutting(source.create(), exchange, cut));
+            }
             try {
                 application.handleRequest(exchange);
             } finally {
@@ -43,22 +54,27 @@ final class ConnectionCutter {
         };
     }
 
+    /** In HTTP/2, this only resets the request's stream. */
+    public static void closeOnServer(HttpServerExchange exchange) {
+        CompletableFuture.runAsync(() -> IoUtils.safeClose(exchange.getConnection()), exchange.getIoThread())
+                .join();
+    }
+
     private static final class Cutting extends AbstractStreamSourceConduit<StreamSourceConduit> {
         private final HttpServerExchange exchange;
-        private final boolean closesStream;
+        private final Cut cut;
 
-        Cutting(StreamSourceConduit next, HttpServerExchange exchange, boolean closesStream) {
+        Cutting(StreamSourceConduit next, HttpServerExchange exchange, Cut cut) {
             super(next);
             this.exchange = exchange;
-            this.closesStream = closesStream;
+            this.cut = cut;
         }
 
         @Override
         public void awaitReadable() {
             BlockingHttpExchange streams = exchange.startBlocking(null);
-            exchange.startBlocking(closesStream ? streams : null);
-            CompletableFuture.runAsync(() -> IoUtils.safeClose(exchange.getConnection()), exchange.getIoThread())
-                    .join();
+            exchange.startBlocking(cut.moment() == Moment.WHILE_READING_WITH_STREAM ? streams : null);
+            cut.close().accept(exchange);
             exchange.startBlocking(streams);
         }
     }

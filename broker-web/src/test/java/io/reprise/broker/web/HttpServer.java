@@ -7,12 +7,14 @@ import io.reprise.broker.model.spi.RedeliverySpi;
 import io.reprise.broker.model.vpn.VpnName;
 import io.reprise.broker.web.settings.WebSettings;
 import io.undertow.server.HttpHandler;
+import io.undertow.server.HttpServerExchange;
 import jakarta.servlet.ServletException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -98,8 +100,9 @@ public final class HttpServer implements BeforeEachCallback, AfterEachCallback {
     }
 
     /** See {@link ConnectionCutter#cutNext}. */
-    public CompletableFuture<Boolean> cutNextRequest(boolean closesStream) {
-        return deployment().cutter().cutNext(closesStream);
+    public CompletableFuture<Boolean> cutNextRequest(
+            ConnectionCutter.Moment moment, Consumer<HttpServerExchange> close) {
+        return deployment().cutter().cutNext(moment, close);
     }
 
     /** Triggers the keep-alive of live streams. */

@@ -1,5 +1,7 @@
 package io.reprise.broker.web.undertow;
 
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.server.ServerConnection;
 import io.undertow.servlet.handlers.ServletRequestContext;
@@ -18,15 +20,24 @@ public final class ClientConnection {
         return new ClientConnection(exchange().getConnection());
     }
 
-    /** Runs an action when the response to this thread's request has been written or has failed. */
+    /**
+     * Runs an action when the response to this thread's request has been written or has failed. If the server has closed the connection
+     * already, for example because it stops, this runs the action now and throws {@code VPN_DOWN}.
+     */
     public static void afterResponse(Runnable action) {
-        exchange().addExchangeCompleteListener((exchange, next) -> {
-            try {
-                action.run();
-            } finally {
-                next.proceed();
-            }
-        });
+        HttpServerExchange exchange = exchange();
+        try {
+            exchange.addExchangeCompleteListener((same, next) -> {
+                try {
+                    action.run();
+                } finally {
+                    next.proceed();
+                }
+            });
+        } catch (IllegalStateException complete) {
+            action.run();
+            throw new BrokerException(ErrorCode.VPN_DOWN, "The connection was closed", complete);
+        }
     }
 
     /**

@@ -4,8 +4,14 @@ import static io.reprise.broker.model.testing.Waits.SOON;
 import static io.reprise.broker.web.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.LogLines;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.web.ConnectionCutter;
+import io.reprise.broker.web.ConnectionCutter.Moment;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.error.AnyExceptionMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -31,11 +37,15 @@ class RawRequestsTest {
     final HttpServer server = new HttpServer().withQueue();
 
     private Socket sendRaw(String path, String headersAndBody) throws IOException {
-        URI root = server.as("client").root();
+        return sendRaw("client", "POST", path, headersAndBody);
+    }
+
+    private Socket sendRaw(String user, String method, String path, String headersAndBody) throws IOException {
+        URI root = server.as(user).root();
         Socket socket = new Socket(root.getHost(), root.getPort());
         socket.getOutputStream()
-                .write(("POST /reprise/" + path + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: "
-                                + server.as("client").authorization() + "\r\n" + headersAndBody)
+                .write((method + " /reprise/" + path + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: "
+                                + server.as(user).authorization() + "\r\n" + headersAndBody)
                         .getBytes(StandardCharsets.UTF_8));
         socket.getOutputStream().flush();
         return socket;
@@ -117,15 +127,38 @@ class RawRequestsTest {
             QUEUE/q/consumers | Content-Type: application/json~Transfer-Encoding: chunked~~
             """)
     void aRequestThatTheServerCutsOffHasNoEffect(String path, String headersAndBody) throws IOException {
-        for (boolean closesStream : List.of(false, true)) {
-            CompletableFuture<Boolean> handled = server.cutNextRequest(closesStream);
-
-            try (Socket unused = sendRaw("rest/v1/default/" + path, headersAndBody.replace("~", "\r\n"))) {
-                assertThat(handled).succeedsWithin(SOON);
-            }
-        }
+        cutOffAtEachMoment("client", "POST", "rest/v1/default/" + path, headersAndBody);
 
         assertNothingHappened();
+    }
+
+    /** Without its body, the request would delete all messages. */
+    @ParameterizedTest
+    @ValueSource(strings = {"Content-Length: 20", "Transfer-Encoding: chunked"})
+    void aDeletionWhoseSelectorTheServerCutsOffDeletesNothing(String framing) throws IOException {
+        server.queue().put(Message.to(TopicName.queueTopic("q")).text("kept").build());
+
+        cutOffAtEachMoment(
+                "operator",
+                "PUT",
+                "SEMP/v2/action/msgVpns/default/queues/q/deleteMsgs",
+                "Content-Type: application/json~" + framing + "~~");
+
+        assertThat(server.vpn().messages(EndpointKind.QUEUE, "q").count()).isOne();
+    }
+
+    private void cutOffAtEachMoment(String user, String method, String path, String headersAndBody) throws IOException {
+        for (Moment moment : Moment.values()) {
+            try (LogLines incidents = new LogLines(AnyExceptionMapper.class)) {
+                CompletableFuture<Boolean> handled = server.cutNextRequest(moment, ConnectionCutter::closeOnServer);
+
+                try (Socket unused = sendRaw(user, method, path, headersAndBody.replace("~", "\r\n"))) {
+                    assertThat(handled).succeedsWithin(SOON);
+                }
+
+                assertThat(incidents.levels()).as("%s", moment).isEmpty();
+            }
+        }
     }
 
     @ParameterizedTest

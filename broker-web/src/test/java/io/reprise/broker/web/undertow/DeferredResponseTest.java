@@ -1,5 +1,6 @@
 package io.reprise.broker.web.undertow;
 
+import static io.reprise.broker.model.testing.Waits.SOON;
 import static io.reprise.broker.model.testing.Waits.SOON_MILLIS;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +11,7 @@ import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.spi.memory.MemoryUse;
+import io.reprise.broker.web.ConnectionCutter.Moment;
 import io.reprise.broker.web.HttpServer;
 import io.undertow.Undertow;
 import io.undertow.UndertowOptions;
@@ -29,6 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.xnio.IoUtils;
 
 /** Publishes over a plain socket, while the test decides when each commit ends. */
 class DeferredResponseTest {
@@ -148,6 +152,22 @@ class DeferredResponseTest {
         commit.end(stored ? new CommitOutcome.Stored(1, 1) : new CommitOutcome.Unknown("the cause"));
     }
 
+    /** Such a request need not declare its length. */
+    @ParameterizedTest
+    @EnumSource
+    void submitsNothingOfAnHttp2RequestWhoseConnectionEndsInItsBody(Moment moment) throws IOException {
+        CompletableFuture<Boolean> handled = server.cutNextRequest(moment, exchange -> {
+            IoUtils.safeClose(socket);
+            await().pollInterval(Duration.ofMillis(5))
+                    .until(() -> !exchange.getConnection().isOpen());
+        });
+
+        send(HTTP2_START + http2Head(1) + frame(0, 0, 1, "half"));
+
+        assertThat(handled).succeedsWithin(SOON);
+        assertThat(server.spy().calls(VpnSpi.class, "submit")).isEmpty();
+    }
+
     @Test
     void answersAfterTheModuleHasStopped() throws IOException, ServletException {
         send(head() + BODY);
@@ -170,12 +190,16 @@ class DeferredResponseTest {
     }
 
     private String http2Request(int stream) {
+        return http2Head(stream) + frame(0, 1, stream, "text");
+    }
+
+    private String http2Head(int stream) {
         String headers = field(":method", "POST")
                 + field(":scheme", "http")
                 + field(":path", PATH)
                 + field(":authority", "localhost")
                 + field("authorization", server.as("client").authorization());
-        return frame(1, 4, stream, headers) + frame(0, 1, stream, "text");
+        return frame(1, 4, stream, headers);
     }
 
     /** Encodes a header field as a literal [RFC 7541 §6.2.2]. */
