@@ -14,6 +14,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -101,13 +102,9 @@ public final class GaleraMember {
      * all three can then lose their quorum for some seconds. That would be a second fault.
      */
     private void awaitForgotten() {
-        long deadlineNanos = System.nanoTime() + SYNC_TIMEOUT.toNanos();
-        while (members.stream().anyMatch(other -> other.isForgetting(this))) {
-            if (process().awaitExit(POLL) || System.nanoTime() - deadlineNanos > 0) {
-                throw new DatabaseFailure(
-                        "The other Galera members still refuse this one, see their logs beside " + log);
-            }
-        }
+        await(
+                () -> members.stream().noneMatch(other -> other.isForgetting(this)),
+                "The other Galera members still refuse this one, see their logs beside " + log);
     }
 
     /** Only the log tells. */
@@ -146,11 +143,15 @@ public final class GaleraMember {
     }
 
     void awaitSynced() {
-        long deadlineNanos = System.nanoTime() + SYNC_TIMEOUT.toNanos();
         process().awaitReady(SYNC_TIMEOUT);
-        while (!isSynced()) {
+        await(this::isSynced, "The Galera member has not joined its cluster, see " + log);
+    }
+
+    private void await(BooleanSupplier condition, String failure) {
+        long deadlineNanos = System.nanoTime() + SYNC_TIMEOUT.toNanos();
+        while (!condition.getAsBoolean()) {
             if (process().awaitExit(POLL) || System.nanoTime() - deadlineNanos > 0) {
-                throw new DatabaseFailure("The Galera member has not joined its cluster, see " + log);
+                throw new DatabaseFailure(failure);
             }
         }
     }
