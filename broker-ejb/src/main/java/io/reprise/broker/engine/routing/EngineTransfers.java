@@ -32,6 +32,9 @@ record EngineTransfers(CallScope scope) implements Transfers {
     public List<EndpointBacklog> backlogs() {
         VpnCore core = scope.core();
         core.requireDatabase();
+        if (!core.directory().vpn().settings().enabled()) {
+            scope.epoch().accessRevoker().runOnce();
+        }
         return core.callOnCommitter(state -> core.directory().all().stream()
                 .filter(endpoint -> !endpoint.isTemporary() && !endpoint.isStagingQueue())
                 .map(endpoint -> backlog(core, endpoint, core.holdings(endpoint, state)))

@@ -22,6 +22,7 @@ record ExpireWhileDisabled() implements Step {
                 AuditedClientSteps.Work.publishing(choices.sends(2)),
                 new Reconfigure(
                         new Target.OfVpn(), Map.of("enabled", false, "expireWhileDisabled", choices.percent(50))),
+                new TransferSteps.ListWhileDisabled(),
                 new ExpireWhileDisabled(),
                 new Reconfigure(new Target.OfVpn(), Map.of("enabled", true)),
                 new ExpireWhileDisabled()));

@@ -7,11 +7,13 @@ import io.reprise.broker.engine.store.InMemoryVpnStore.Fault;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.management.FlowView;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitTicket;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.BodyUpload;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.transfer.EndpointBacklog;
 import io.reprise.broker.model.spi.transfer.EndpointKey;
 import io.reprise.broker.model.spi.transfer.ImportedMessage;
 import io.reprise.broker.model.spi.transfer.Transfers;
@@ -44,6 +46,28 @@ final class TransferSteps {
 
     static EndpointKey key(AuditedEndpoint endpoint) {
         return new EndpointKey(endpoint.config.kind(), endpoint.config.name());
+    }
+
+    /** A move back copies the messages that it has listed, so no client may be left who could take one. */
+    record ListWhileDisabled() implements Step {
+        @Override
+        public void apply(World world) {
+            List<String> restricted = world.clients.values().stream()
+                    .map(client -> client.binding.request)
+                    .filter(ConsumerSteps.Bind::restricted)
+                    .map(request -> request.toRequest(EndpointKind.QUEUE, "").clientName())
+                    .toList();
+            List<FlowView> clients = transfers(world).backlogs().stream()
+                    .map(EndpointBacklog::key)
+                    .flatMap(key -> world.monitor().flows(key.kind(), key.name()).stream())
+                    .filter(flow -> restricted.contains(flow.clientName()))
+                    .toList();
+            Violation.check(
+                    clients.isEmpty() || world.monitor().vpn().settings().enabled(),
+                    "client of a disabled VPN",
+                    "%s",
+                    clients);
+        }
     }
 
     record Hold(String name) implements Step {

@@ -17,7 +17,10 @@ public interface Transfers {
     /** The owner of an {@linkplain #adoptSubscription adopted} subscription until its first subscriber connects. */
     String NO_OWNER_YET = "#unclaimed";
 
-    /** Lists the durable endpoints, except for staging queues. */
+    /**
+     * Lists the durable endpoints, except for staging queues. In a disabled VPN, this first ends the clients' flows. They would last until the
+     * next periodic check, and could take a message that a move back has copied.
+     */
     @SinceLevel(2)
     @Forwarded(QUERY)
     List<EndpointBacklog> backlogs();

@@ -226,6 +226,7 @@ final class Drain implements ArtemisDrain {
             return hasWork(pairing) && obstacle(direction, pairing).isEmpty();
         }
 
+        /** After {@link #closeVpn}, this also ends the clients' flows, so it must precede each pass. */
         private List<Pairing> select() {
             List<Pairing> all = Pairing.all(stores, vpn.backlogs());
             for (String name : request.names()) {

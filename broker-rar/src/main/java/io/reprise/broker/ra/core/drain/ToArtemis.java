@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** The move back. The VPN is disabled, so no consumer can take a message between its listing and its removal. */
+/** The move back. The VPN is disabled and its clients' flows have ended, so none can take a message between its listing and its removal. */
 record ToArtemis(DefaultVpn vpn, Batches batches) implements Direction {
     private static final Set<MessageState> AT_REST =
             EnumSet.of(MessageState.FREE, MessageState.DELAYED, MessageState.HELD);

@@ -24,6 +24,9 @@ final class FakeArtemis implements ArtemisStore {
     boolean durable = true;
     int pointsUntilCrash = -1;
 
+    /** Runs while a batch of a move back is in both brokers. */
+    Runnable afterAppend = () -> {};
+
     private final Map<String, ArtemisQueue> queues = new HashMap<>();
     private byte[] note = {};
     private long lastId;
@@ -115,6 +118,7 @@ final class FakeArtemis implements ArtemisStore {
             added.forEach(message -> add(queue, message.type(), body(message), message.properties()));
             note = newNote;
         });
+        afterAppend.run();
     }
 
     @Override
