@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.fixture.TestBroker;
 import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.vpn.EngineBroker;
@@ -249,7 +250,12 @@ class GaleraStoreTest {
     /** A member that has not yet applied a slot's last change would abort the transaction that writes it next. */
     @Test
     void aSlotRestsLongEnoughForTransactionsOnDifferentMembers() throws SQLException {
-        try (TestBroker broker = TestBroker.onDatabase(member(0).jdbcUrl(schema), GALERA.user(), GALERA.password());
+        // During a stall, idle slots would be cleared, which takes their turn as a lease does.
+        EngineSettings withoutClearing = TestSettings.defaults("test")
+                .withBackgroundTaskInterval(Duration.ofHours(1))
+                .build();
+        try (TestBroker broker = TestBroker.onDatabase(
+                        member(0).jdbcUrl(schema), GALERA.user(), GALERA.password(), withoutClearing);
                 Connection first =
                         DriverManager.getConnection(member(1).jdbcUrl(schema), GALERA.user(), GALERA.password());
                 Connection second =
