@@ -6,7 +6,7 @@
 
   <groupId>io.reprise.broker</groupId>
   <artifactId>reprise</artifactId>
-  <version>1.6.0</version>
+  <version>2.0.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Reprise</name>
   <description>A message broker inside a Jakarta EE server: replay, snapshots, exact redelivery.</description>
