@@ -1,8 +1,8 @@
 #!/bin/sh
-# Records the baselines of a release, which the tests in it.release check the current code against. It writes only those that the
+# Records the data of a release, which the tests in it.release open with the current code. It writes only the files that the
 # release's folder lacks. Each folder is named after a released commit. Do not record one from newer code to make a test pass.
 #
-#   git worktree add ../released 07e407ae
+#   git worktree add ../released bb898c94
 #   it-tests/src/test/release/record.sh ../released
 set -eu
 release=$(cd "${1:?Usage: record.sh <checkout of the release> [folder]}" && pwd)
@@ -14,6 +14,6 @@ cp "$release/broker-ear/src/main/server/reprise-setup.cli" "src/test/release/$fo
 (cd "$release" && mvn -q -Dquick -DskipTests package dependency:build-classpath -Dmdep.outputFile=target/classpath)
 
 # This checkout's recorder is compiled for the release's classes, because it uses their internal interfaces.
-classes=$release/it-tests/target/it-tests.jar:$(cat "$release/it-tests/target/classpath")
+classes=$(cat "$release/it-tests/target/classpath")
 javac -proc:none -cp "$classes" -sourcepath src/test/java -d target/recorder src/test/java/io/reprise/broker/it/release/Recorder.java
-java -cp "$classes:target/recorder" io.reprise.broker.it.release.Recorder "$folder" "$release"
+java -cp "$classes:target/recorder" io.reprise.broker.it.release.Recorder "$folder"

@@ -18,14 +18,8 @@ enum Baseline {
     DATABASE("database.sql.gz"),
     /** Written with {@code reprise.upgrade.hold}, at the release's lowest format level. From release 1.0.0 on. */
     HELD_DATABASE("held-database.sql.gz"),
-    HTTP_API("http-api.txt.gz"),
-    JAVA_API("java-api.txt.gz"),
-    SETTINGS("settings.txt.gz"),
-    NAMES("names.txt.gz");
-
-    /** The folders of all releases. */
-    static final List<String> RELEASES =
-            Release.all().stream().map(Release::folder).toList();
+    /** The {@link StoredSettings} of {@link #DATABASE}. Release 1.6.0 read those of all earlier dumps, whose defaults it had kept. */
+    SETTINGS("stored-settings.txt.gz");
 
     private final String fileName;
 

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.store.UpgradePolicy;
-import io.reprise.broker.it.suite.BrokerDatabase;
-import io.reprise.broker.it.suite.TestSchema;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
@@ -31,9 +29,6 @@ import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.model.vpn.Replay;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -66,27 +61,8 @@ abstract class ReleasedDataTest {
     }
 
     static void open(List<String> dump, UpgradePolicy policy, FormatLevel expected) {
-        broker = new SampleBroker(load(dump), policy);
+        broker = SampleBroker.on(dump, policy);
         assertThat(broker.level()).isEqualTo(expected);
-    }
-
-    /** A dump escapes the line breaks in its values, so only a statement ends a line with a semicolon. */
-    private static BrokerDatabase load(List<String> dump) {
-        TestSchema schema = TestSchema.create();
-        try (Connection connection = schema.connect();
-                Statement statement = connection.createStatement()) {
-            statement.setEscapeProcessing(false);
-            for (String sql : String.join("\n", dump).split(";\n", -1)) {
-                if (!sql.isBlank()) {
-                    statement.execute(sql);
-                }
-            }
-            // The dumps keep message histories for a week, and are older than that.
-            statement.execute("UPDATE vpn SET settings = JSON_REPLACE(settings, '$.msgHistoryExpireTime', 315360000)");
-        } catch (SQLException failure) {
-            throw new IllegalStateException("The dump cannot be loaded", failure);
-        }
-        return new BrokerDatabase(schema.jdbcUrl(), schema.user(), schema.password());
     }
 
     static BrokerSpi spi() {

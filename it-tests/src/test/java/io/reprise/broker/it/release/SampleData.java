@@ -116,6 +116,7 @@ final class SampleData {
                     broker.broker().createVpn(VpnName.of(SchemaV29Data.PAGED_VPN), VpnSettings.DEFAULTS);
                     new SchemaV29Data(new SampleData(broker, SchemaV29Data.PAGED_VPN)).writePagedLog(sql);
                 }
+                new OriginData(broker.broker().broker()).write();
                 leases = List.of(new SchemaV18Data(first).leaseSlot(), new SchemaV18Data(second).leaseSlot());
             }
             for (SlotLease lease : leases) {

@@ -1,4 +1,4 @@
-/** Compatibility tests against the stored data, APIs, settings and other names of earlier releases. */
+/** Tests that open the data of earlier releases, and the program that records it. */
 @NullMarked
 package io.reprise.broker.it.release;
 
