@@ -32,21 +32,6 @@ groups:
           description: "Check that service discovery lists the servers. If it does, run `reprise status`."
           manual: docs/monitoring.md#alert-rules-and-dashboard
 
-      # A scrape with details always has the count of failovers. A node of a release before 1.6 has no details to give.
-      - alert: RepriseDetailsMissing
-        expr: >-
-          group by (job) (
-            reprise_build_info{version!~"(0|1[.][0-5])[.].*"}
-            and on (job, instance) reprise_vpn_active == 1
-            unless on (job, instance) reprise_cluster_failovers_total
-          )
-        for: 5m
-        labels: {severity: warning}
-        annotations:
-          summary: "The scrape job {{ $labels.job }} gets no details, so these rules miss growing backlogs, expiring messages and certificates."
-          description: "Add `params: {details: [all]}` to the job, and raise its sample_limit if it has one."
-          manual: docs/monitoring.md#size-of-a-scrape
-
       # A standby, or a cluster node that does not own the VPN, reports 0.
       - alert: RepriseVpnNotServed
         expr: max by (job, vpn) (reprise_vpn_active) == 0
@@ -57,21 +42,17 @@ groups:
           description: "Run `reprise status`, and check the database."
           manual: docs/operations.md#troubleshooting
 
-      # The broker may leave out a detail that is 0. An endpoint with a condition has a gap instead, because its details come later in line.
-      - record: reprise:endpoint_zero
-        expr: 0 * group by (job, vpn, kind, endpoint) (reprise_endpoint_condition{severity!~"warning|critical"})
-
       # These series stay the same when a restart or failover resets the counters or moves the VPN to another node.
       - record: reprise:endpoint_backlog
-        expr: max by (job, vpn, kind, endpoint) (reprise_endpoint_backlog_messages) or reprise:endpoint_zero
+        expr: max by (job, vpn, kind, endpoint) (reprise_endpoint_backlog_messages)
       - record: reprise:endpoint_backlog_age
-        expr: max by (job, vpn, kind, endpoint) (reprise_endpoint_backlog_age_seconds) or reprise:endpoint_zero
+        expr: max by (job, vpn, kind, endpoint) (reprise_endpoint_backlog_age_seconds)
       - record: reprise:endpoint_retrying
-        expr: max by (job, vpn, kind, endpoint) (reprise_endpoint_retrying_messages) or reprise:endpoint_zero
+        expr: max by (job, vpn, kind, endpoint) (reprise_endpoint_retrying_messages)
       - record: reprise:endpoint_replay_left
         expr: >-
           max by (job, vpn, kind, endpoint) (reprise_endpoint_replay_remaining_messages + reprise_endpoint_replay_pending_messages)
-          or reprise:endpoint_zero
+          or 0 * reprise:endpoint_backlog
 
       # The severity is the broker's. An unavailable database affects every endpoint, and is one alarm.
       # The messages of a sleeping MQTT session, and of an endpoint that you have exempted, are meant to wait.
@@ -182,7 +163,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "VPN {{ $labels.vpn }} has more endpoints in trouble than have metrics, so some raise no alert of their own."
-          description: "Run `reprise status`, and list the monitor API's `queues` with `sort=age`. If the scrape job lacks `params: {details: [all]}`, add that."
+          description: "Run `reprise status`, and list the monitor API's `queues` with `sort=age`."
           manual: docs/monitoring.md#size-of-a-scrape
 
       - alert: RepriseNonDurableBacklog

@@ -10,35 +10,28 @@ import io.reprise.broker.model.spi.management.MessageTimes;
 import io.reprise.broker.model.spi.management.TimedActivation;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.DoubleStream;
 
-/** The histogram of the time that this server's beans take, at one scrape. */
-record BeanMetrics(List<Times> beans) implements Collector {
-    /** A bean's buckets, including the unbounded one, its count and its sum. */
-    static final int SAMPLES = MessageTimes.upperBoundsMillis().length + 3;
+/** The histogram of the time that this server's beans take. */
+record BeanMetrics(Supplier<List<TimedActivation>> activations) implements Collector {
 
     private static final double MILLIS_PER_SECOND = 1e3;
 
     /** Activations of one class on one endpoint share their series. */
-    record Times(TimedActivation.Bean bean, ClassicHistogramBuckets buckets, long totalMillis) {
-        boolean hasMessages() {
-            return buckets.stream().anyMatch(bucket -> bucket.getCount() > 0);
-        }
-    }
+    private record Times(TimedActivation.Bean bean, ClassicHistogramBuckets buckets, long totalMillis) {}
 
-    static List<Times> busiestFirst(List<TimedActivation> activations) {
+    private List<Times> beans() {
         Map<TimedActivation.Bean, List<MessageTimes>> beans = new LinkedHashMap<>();
-        for (TimedActivation activation : activations) {
+        for (TimedActivation activation : activations.get()) {
             beans.computeIfAbsent(activation.bean(), first -> new ArrayList<>()).add(activation.messageTimes());
         }
         return beans.entrySet().stream()
                 .map(bean -> sum(bean.getKey(), bean.getValue()))
-                .sorted(Comparator.comparingLong(Times::totalMillis).reversed())
                 .toList();
     }
 
@@ -65,7 +58,7 @@ record BeanMetrics(List<Times> beans) implements Collector {
                 .name("reprise_bean_duration_seconds")
                 .help(
                         "Time that a bean takes for a message, including the end of its transaction. Has the label bean.");
-        beans.forEach(times -> histogram.dataPoint(dataPoint(times)));
+        beans().forEach(times -> histogram.dataPoint(dataPoint(times)));
         return histogram.build();
     }
 

@@ -45,11 +45,6 @@ record EndpointSample(
         return dispatch.config();
     }
 
-    /** Whether the rule {@code RepriseEndpointCondition} reports this condition. */
-    static boolean alerts(EndpointCondition condition) {
-        return severityOf(condition) == Severity.WARNING || severityOf(condition) == Severity.CRITICAL;
-    }
-
     /** An unavailable database says nothing about one endpoint. */
     private static Severity severityOf(EndpointCondition condition) {
         return condition == EndpointCondition.UNAVAILABLE ? Severity.OK : condition.severity();

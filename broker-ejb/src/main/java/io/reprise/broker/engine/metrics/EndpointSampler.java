@@ -45,7 +45,9 @@ public final class EndpointSampler {
         BacklogLookups backlogs = lookups.computeIfAbsent(epoch, first -> new BacklogLookups());
         backlogs.update(epoch, chosen.stream().map(Ranked::sample).toList());
         return new EndpointSeries(
-                chosen.stream().map(each -> values(each, epoch, backlogs)).toList(),
+                chosen.stream()
+                        .map(each -> values(each.sample, epoch, backlogs))
+                        .toList(),
                 omitted.size(),
                 omitted.stream().filter(each -> each.rank.isTrouble()).count(),
                 countTemporaryInTrouble(epoch));
@@ -60,8 +62,7 @@ public final class EndpointSampler {
                 .count();
     }
 
-    private static EndpointSeries.Values values(Ranked ranked, VpnEpoch epoch, BacklogLookups backlogs) {
-        EndpointSample sample = ranked.sample;
+    private static EndpointSeries.Values values(EndpointSample sample, VpnEpoch epoch, BacklogLookups backlogs) {
         long nowMillis = epoch.core().clock().millis();
         double oldestSeconds = new EngineTraffic(epoch)
                 .oldestMillis(sample.config(), sample.dispatch()).stream()
@@ -75,7 +76,6 @@ public final class EndpointSampler {
                 sample.metrics(),
                 sample.due(),
                 sample.condition(),
-                ranked.rank,
                 sample.config().settings().maxSpoolBytes(),
                 sample.dispatch().traffic().get(Statistic.DEAD_LETTERED_MSGS),
                 oldestSeconds,

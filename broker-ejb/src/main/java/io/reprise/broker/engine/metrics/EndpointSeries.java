@@ -16,8 +16,6 @@ import java.util.function.ToDoubleFunction;
 
 /** The per-endpoint metrics of one VPN, for the endpoints that the {@link EndpointSampler} has chosen. */
 public record EndpointSeries(List<Values> endpoints, int omitted, long omittedInTrouble, long temporaryInTrouble) {
-    /** The alert rules take a younger backlog for one that its consumers have caught up with. */
-    private static final double LATE_SECONDS = 5;
 
     /** The last three components are NaN if they cannot be read now. */
     record Values(
@@ -27,7 +25,6 @@ public record EndpointSeries(List<Values> endpoints, int omitted, long omittedIn
             DispatchMetrics metrics,
             DueMessages due,
             EndpointCondition condition,
-            EndpointSample.Rank rank,
             long quotaBytes,
             long deadLettered,
             double oldestSeconds,
@@ -39,10 +36,6 @@ public record EndpointSeries(List<Values> endpoints, int omitted, long omittedIn
 
         double backlog() {
             return due.count() + stored.own().postponed() + (Double.isNaN(replayRemaining) ? 0 : replayRemaining);
-        }
-
-        boolean isLate() {
-            return Double.isNaN(backlogSeconds) || backlogSeconds >= LATE_SECONDS;
         }
 
         boolean isReplaying() {
@@ -66,19 +59,15 @@ public record EndpointSeries(List<Values> endpoints, int omitted, long omittedIn
         }
     }
 
-    /** Registers the series that each of the endpoints has. */
     static void register(PrometheusRegistry registry, EngineMetrics.Source<EndpointSeries> source) {
         Declarations metrics = new Declarations(registry, source, endpoint -> true);
         registerUsage(metrics);
+        registerStates(metrics);
+        registerBacklog(metrics);
+        registerReplay(new Declarations(registry, source, Values::isReplaying));
         registerCounters(metrics);
+        registerLosses(metrics);
         metrics.condition();
-    }
-
-    static void registerDetails(
-            PrometheusRegistry registry, EngineMetrics.Source<EndpointSeries> source, DetailBudget budget) {
-        for (EndpointDetail detail : EndpointDetail.values()) {
-            registerDetail(detail, new Declarations(registry, source, endpoint -> budget.has(endpoint, detail)));
-        }
     }
 
     private static void registerUsage(Declarations metrics) {
@@ -97,37 +86,19 @@ public record EndpointSeries(List<Values> endpoints, int omitted, long omittedIn
                 each -> each.quotaBytes == 0 ? 0 : each.stored.usedBytes() / (double) each.quotaBytes);
     }
 
-    private static void registerDetail(EndpointDetail detail, Declarations metrics) {
-        switch (detail) {
-            case BACKLOG -> registerBacklog(metrics);
-            case LOSSES -> registerLosses(metrics);
-            case REPLAY -> registerReplay(metrics);
-            case READY ->
-                metrics.gauge(
-                        "ready_messages", "Messages that are due, and that no consumer has received.", Values::ready);
-            case DELIVERING ->
-                metrics.gauge(
-                        "delivering_messages",
-                        "Messages that consumers have received and not settled, or acknowledged in prepared transactions.",
-                        Values::delivering);
-            case SCHEDULED ->
-                metrics.gauge("scheduled_messages", "Messages that wait for their delivery time.", Values::scheduled);
-            case RETRYING ->
-                metrics.gauge(
-                        "retrying_messages",
-                        "Failed messages that wait for their redelivery delay.",
-                        each -> each.due.retrying());
-            case HELD ->
-                metrics.gauge(
-                        "held_messages",
-                        "Messages that are corrupt or cannot be dead-lettered.",
-                        each -> each.metrics.held());
-            case UNDELIVERABLE ->
-                metrics.counter(
-                        "undeliverable",
-                        "Messages that reached their delivery limit or were rejected, whether they were moved or deleted.",
-                        Values::undeliverable);
-        }
+    private static void registerStates(Declarations metrics) {
+        metrics.gauge("ready_messages", "Messages that are due, and that no consumer has received.", Values::ready);
+        metrics.gauge(
+                "delivering_messages",
+                "Messages that consumers have received and not settled, or acknowledged in prepared transactions.",
+                Values::delivering);
+        metrics.gauge("scheduled_messages", "Messages that wait for their delivery time.", Values::scheduled);
+        metrics.gauge(
+                "retrying_messages",
+                "Failed messages that wait for their redelivery delay.",
+                each -> each.due.retrying());
+        metrics.gauge(
+                "held_messages", "Messages that are corrupt or cannot be dead-lettered.", each -> each.metrics.held());
     }
 
     private static void registerBacklog(Declarations metrics) {
@@ -175,6 +146,10 @@ public record EndpointSeries(List<Values> endpoints, int omitted, long omittedIn
     }
 
     private static void registerLosses(Declarations metrics) {
+        metrics.counter(
+                "undeliverable",
+                "Messages that reached their delivery limit or were rejected, whether they were moved or deleted.",
+                Values::undeliverable);
         metrics.counter(
                 "expired",
                 "Messages that expired on the endpoint, whether they were moved or deleted.",

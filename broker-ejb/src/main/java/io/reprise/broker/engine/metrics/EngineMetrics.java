@@ -5,8 +5,6 @@ import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Info;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import io.prometheus.metrics.model.snapshots.DataPointSnapshot;
-import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.reprise.broker.engine.commit.CommitListener;
 import io.reprise.broker.engine.room.BacklogMemory;
@@ -23,7 +21,6 @@ import io.reprise.broker.model.spi.ThreadFailures;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.management.EventCode;
 import io.reprise.broker.model.spi.management.Events;
-import io.reprise.broker.model.spi.management.MetricDetails;
 import io.reprise.broker.model.spi.management.Retention;
 import io.reprise.broker.model.spi.management.TimedActivation;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
@@ -31,7 +28,6 @@ import io.reprise.broker.model.spi.wire.WireRegistry;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -51,13 +47,9 @@ import java.util.function.ToLongFunction;
 public final class EngineMetrics {
     private final PrometheusRegistry registry = new PrometheusRegistry();
 
-    /** The series of release 1.6 that need no budget. A scrape job of an earlier release may have no room for a series more. */
-    private final PrometheusRegistry additions = new PrometheusRegistry();
-
     private final VpnHistograms histograms = new VpnHistograms(registry);
     private final List<ScrapeCache<?>> caches = new CopyOnWriteArrayList<>();
     private final Object scrapeLock = new Object();
-    private volatile DetailMetrics details = new DetailMetrics(sink -> {}, List::of);
 
     /** Supplies a value for each VPN during a scrape. */
     public interface Source<T> {
@@ -101,14 +93,19 @@ public final class EngineMetrics {
 
     public void registerEndpointsAndBeans(Source<EndpointSeries> source, Supplier<List<TimedActivation>> activations) {
         Source<EndpointSeries> cached = cachePerScrape(source);
-        details = new DetailMetrics(cached, activations);
+        registry.register(new BeanMetrics(activations));
         EndpointSeries.register(registry, cached);
         series(cached)
                 .gauge(
                         "reprise_endpoints_omitted",
                         "Durable endpoints beyond the limit of per-endpoint series.",
                         EndpointSeries::omitted);
-        new VpnSeries<>(additions, cached)
+        series(cached)
+                .gauge(
+                        "reprise_endpoints_omitted_in_trouble",
+                        "Those of the omitted endpoints that are in trouble. No alert rule can name them.",
+                        EndpointSeries::omittedInTrouble);
+        series(cached)
                 .gauge(
                         "reprise_temporary_subscriptions_in_trouble",
                         "Non-durable subscriptions that are in trouble. They have no series of their own.",
@@ -196,7 +193,7 @@ public final class EngineMetrics {
     }
 
     public void registerListeners(WireRegistry wire, InstantSource clock) {
-        new WireMetrics(registry, wire, clock).register(additions);
+        new WireMetrics(registry, wire, clock).register();
     }
 
     public void registerCluster(Supplier<List<NodeView>> nodes, LongSupplier failovers) {
@@ -205,7 +202,7 @@ public final class EngineMetrics {
                 .help(
                         "VPNs that this node took over because their owner's heartbeat stopped. A planned stop does not count.")
                 .callback(callback -> callback.call(failovers.getAsLong()))
-                .register(additions);
+                .register(registry);
         GaugeWithCallback.builder()
                 .name("reprise_cluster_nodes")
                 .help(
@@ -270,36 +267,13 @@ public final class EngineMetrics {
         histograms.removeVpn(vpn);
     }
 
-    public void write(OutputStream out, MetricDetails wanted) throws IOException {
-        List<MetricSnapshots> parts = new ArrayList<>();
+    public void write(OutputStream out) throws IOException {
+        MetricSnapshots snapshots;
         synchronized (scrapeLock) {
             caches.forEach(ScrapeCache::clear);
-            parts.add(registry.scrape());
-            if (wanted != MetricDetails.NONE) {
-                parts.add(additions.scrape());
-                parts.add(details.scrape(wanted == MetricDetails.ALL, samples(parts)));
-            }
+            snapshots = registry.scrape();
             caches.forEach(ScrapeCache::clear);
         }
-        PrometheusTextFormatWriter writer = new PrometheusTextFormatWriter(true);
-        for (MetricSnapshots part : parts) {
-            writer.write(out, part);
-        }
-    }
-
-    private static int samples(List<MetricSnapshots> parts) {
-        return parts.stream()
-                .flatMap(MetricSnapshots::stream)
-                .flatMap(metric -> metric.getDataPoints().stream())
-                .mapToInt(EngineMetrics::samples)
-                .sum();
-    }
-
-    /** A histogram has a count and a sum beside its buckets. */
-    private static int samples(DataPointSnapshot point) {
-        int values = point instanceof HistogramDataPointSnapshot histogram
-                ? histogram.getClassicBuckets().size() + 2
-                : 1;
-        return values + (point.hasCreatedTimestamp() ? 1 : 0);
+        new PrometheusTextFormatWriter(true).write(out, snapshots);
     }
 }

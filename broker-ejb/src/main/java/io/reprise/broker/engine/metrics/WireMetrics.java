@@ -20,8 +20,7 @@ import java.util.function.Function;
 /** The metrics of the AMQP, MQTT and core listeners. They have no VPN label, because a socket has no VPN before login. */
 record WireMetrics(PrometheusRegistry registry, WireRegistry wire, InstantSource clock) {
 
-    /** @param additions the registry for the series that a scrape gets only with details */
-    void register(PrometheusRegistry additions) {
+    void register() {
         GaugeWithCallback.builder()
                 .name("reprise_wire_connections")
                 .help("Open AMQP, MQTT and core connections that have logged in.")
@@ -46,7 +45,7 @@ record WireMetrics(PrometheusRegistry registry, WireRegistry wire, InstantSource
                 .callback(callback -> certificateEnds()
                         .forEach((scheme, end) -> callback.call(
                                 Duration.between(clock.instant(), end).toSeconds(), scheme)))
-                .register(additions);
+                .register(registry);
         traffic(
                 "reprise_wire_received_messages_total",
                 "Messages received from AMQP, MQTT and core clients.",

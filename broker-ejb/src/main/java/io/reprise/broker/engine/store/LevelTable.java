@@ -11,9 +11,6 @@ public interface LevelTable {
     /** Never blocks. */
     UpgradePolicy policy();
 
-    /** Whether the schema's history names the release that created it, as it does from 1.6 on. Never blocks. */
-    boolean namesItsCreator();
-
     /** Reads the level again, and returns it. */
     FormatLevel refresh();
 

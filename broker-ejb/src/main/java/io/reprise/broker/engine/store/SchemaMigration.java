@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.store;
 
-import io.reprise.broker.model.build.BuildInfo;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.format.FormatLevel;
@@ -23,9 +22,6 @@ import org.flywaydb.core.api.resolver.MigrationResolver;
  */
 final class SchemaMigration {
     private static final String HISTORY_TABLE = "reprise_schema_history";
-
-    /** Precedes the release in the history's column {@code installed_by}, where releases before 1.6 have the database's user. */
-    private static final String INSTALLER = "Reprise release ";
 
     private static final List<String> LEVEL_ONE = List.of(
             "V1__the_log_and_its_checkpoints.sql",
@@ -110,7 +106,6 @@ final class SchemaMigration {
             Flyway.configure(SchemaMigration.class.getClassLoader())
                     .dataSource(trackingConnections(dataSource, borrowed))
                     .table(HISTORY_TABLE)
-                    .installedBy(INSTALLER + BuildInfo.current().version())
                     .baselineOnMigrate(true)
                     .baselineVersion("0")
                     .locations(new String[0])
@@ -186,15 +181,6 @@ final class SchemaMigration {
         }
         requireSupported(connection);
         return queryLong(connection, "SELECT MAX(CAST(version AS SIGNED)) FROM " + HISTORY_TABLE + " WHERE success");
-    }
-
-    /** Call it once the schema has a history. */
-    static boolean namesItsCreator(Connection connection) throws SQLException {
-        return queryLong(
-                        connection,
-                        "SELECT COUNT(*) FROM " + HISTORY_TABLE + " WHERE version = '1' AND installed_by LIKE '"
-                                + INSTALLER + "%'")
-                > 0;
     }
 
     /** Flyway only warns about migrations newer than those it knows. */

@@ -22,7 +22,6 @@ final class SqlLevelTable implements LevelTable {
     private final boolean galera;
     private final DatabaseOptions options;
     private final AtomicReference<FormatLevel> level = new AtomicReference<>(FormatLevel.OLDEST);
-    private volatile boolean namesItsCreator;
 
     SqlLevelTable(DataSource dataSource, boolean galera, DatabaseOptions options) {
         this.dataSource = dataSource;
@@ -44,7 +43,6 @@ final class SqlLevelTable implements LevelTable {
         } else {
             SchemaMigration.run(dataSource, galera, SchemaMigration.lastVersion(level()));
         }
-        namesItsCreator = query(SchemaMigration::namesItsCreator);
     }
 
     /** Shuts out the releases before the previous one. Throws while any other broker serves the database. */
@@ -98,11 +96,6 @@ final class SqlLevelTable implements LevelTable {
     @Override
     public UpgradePolicy policy() {
         return options.upgrade();
-    }
-
-    @Override
-    public boolean namesItsCreator() {
-        return namesItsCreator;
     }
 
     @Override

@@ -47,12 +47,6 @@ public final class Upgrade implements UpgradeSpi {
         table = levels;
     }
 
-    /** Whether a release before 1.6 created the database, or the broker has not reached it yet. Never blocks. */
-    public boolean mayHaveOlderScrapeJobs() {
-        LevelTable levels = table;
-        return levels == null || !levels.namesItsCreator();
-    }
-
     @Override
     public FormatLevel level() {
         LevelTable levels = table;

@@ -52,7 +52,6 @@ import io.reprise.broker.model.spi.management.Checklist;
 import io.reprise.broker.model.spi.management.DatabaseLatency;
 import io.reprise.broker.model.spi.management.DatabaseSettings;
 import io.reprise.broker.model.spi.management.Events;
-import io.reprise.broker.model.spi.management.MetricDetails;
 import io.reprise.broker.model.spi.management.PushCountersRegistry;
 import io.reprise.broker.model.spi.management.ServerCommits;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
@@ -578,12 +577,7 @@ public final class EngineBroker implements BrokerSpi {
 
     @Override
     public void writeMetrics(OutputStream out) throws IOException {
-        writeMetrics(out, upgrade.mayHaveOlderScrapeJobs() ? MetricDetails.NONE : MetricDetails.SOME);
-    }
-
-    @Override
-    public void writeMetrics(OutputStream out, MetricDetails details) throws IOException {
-        metrics.write(out, details);
+        metrics.write(out);
     }
 
     @Override

@@ -9,12 +9,10 @@ import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
-import io.reprise.broker.model.spi.management.MetricDetails;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.IntConsumer;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,15 +30,8 @@ abstract class AlertFixture {
 
     private MonitoredCluster start(int nodes, FormatLevel level) {
         MonitoredCluster started = new MonitoredCluster(alerts, nodes, level);
-        started.askFor(details());
         started.createQueue(ORDERS, Map.of());
         return started;
-    }
-
-    /** What the scrape job asks for; null for the default of a new database. */
-    @Nullable
-    MetricDetails details() {
-        return null;
     }
 
     void useTwoNodes(FormatLevel level) {

@@ -219,7 +219,6 @@ class HealthyDayAlertsTest extends AlertFixture {
                 .map(Checklist.Advice::code);
     }
 
-    /** Beyond the budget for details, a backlog of 0 has no series. */
     @Test
     void eachBatchIsDoneBeforeTheNextAmongHundredsOfQueues() {
         broker.createQueues(200, "all");
@@ -231,7 +230,7 @@ class HealthyDayAlertsTest extends AlertFixture {
     }
 
     @Test
-    void moreBatchesDrainThanHaveDetails() {
+    void aHundredBatchesDrain() {
         broker.createQueues(100, "all");
         IntStream.range(0, 100).forEach(number -> broker.consume("q" + number, 4));
         broker.publish("all", 60);

@@ -15,7 +15,6 @@ import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.management.Alarms;
-import io.reprise.broker.model.spi.management.MetricDetails;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import java.time.Duration;
@@ -584,56 +583,14 @@ class IncidentAlertsTest extends AlertFixture {
     }
 
     @Test
-    void moreBacklogsAreNotWorkedOffThanHaveDetails() {
-        broker.askFor(MetricDetails.SOME);
-
-        disableEgressOfAHundredQueues();
-
-        alerts.expectCount("RepriseBacklogNotShrinking", 75);
-        alerts.expectCount("RepriseEndpointsOmitted", 1);
-    }
-
-    @Test
-    void eachOfAHundredBacklogsIsNamedToAJobThatAsksForAllDetails() {
-        broker.askFor(MetricDetails.ALL);
-
-        disableEgressOfAHundredQueues();
-
-        alerts.expectCount("RepriseBacklogNotShrinking", 100);
-    }
-
-    private void disableEgressOfAHundredQueues() {
+    void eachOfAHundredBacklogsIsNamed() {
         broker.createQueues(100, "all");
         IntStream.range(0, 100).forEach(number -> broker.change("q" + number, Map.of("egressEnabled", false)));
         broker.publish("all", 2);
+
         broker.run(IN_TIME);
-    }
 
-    @Test
-    void newRulesGetNoDetailsFromAnUpgradedInstallation() {
-        broker.predateDetails();
-        broker.askFor(null);
-
-        broker.run(6);
-        alerts.expectFiring("RepriseDetailsMissing");
-
-        broker.askFor(MetricDetails.ALL);
-        broker.run(1);
-        alerts.expectFiring();
-    }
-
-    @Test
-    void aNodeOfAnEarlierReleaseHasNoDetailsToMiss() {
-        broker.askFor(MetricDetails.NONE);
-        String scrape = broker.scrape(broker.owner())
-                .replaceFirst("(reprise_build_info\\{.*?)\\bversion=\"[^\"]*", "$1version=\"1.5.0");
-
-        for (int step = 0; step < 10 * MonitoredCluster.STEPS_PER_MINUTE; step++) {
-            alerts.add("earlier", scrape);
-            alerts.next();
-        }
-
-        alerts.expectQuietSoFar();
+        alerts.expectCount("RepriseBacklogNotShrinking", 100);
     }
 
     @Test

@@ -23,7 +23,6 @@ import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.spi.ThreadFailures;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.management.Events;
-import io.reprise.broker.model.spi.management.MetricDetails;
 import io.reprise.broker.model.spi.management.PushCounters;
 import io.reprise.broker.model.spi.management.Retention;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
@@ -76,7 +75,6 @@ class MetricsDocumentTest {
                 new DispatchMetrics(0, 0, 0, 0, 0, 0, 0, new DispatchCounters()),
                 new DueMessages(0, 0, 0),
                 EndpointCondition.OK,
-                EndpointSample.Rank.ORDINARY,
                 0,
                 0,
                 0,
@@ -116,7 +114,7 @@ class MetricsDocumentTest {
         listener.publishConfirmed(1_500_000);
         listener.delivered(3);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        metrics.write(out, MetricDetails.ALL);
+        metrics.write(out);
         return out.toString(StandardCharsets.UTF_8);
     }
 
@@ -153,8 +151,8 @@ class MetricsDocumentTest {
 
                         Generated from the engine's registry; do not edit. `/reprise/metrics` serves these in Prometheus
                         text format, in base units. A VPN's metrics have the label `vpn`. Alarms, events
-                        and rejections are also labelled by name. `reprise_endpoint_*` has `kind` and `endpoint`. Some of its series,
-                        the beans' histograms and a few others are [details](../monitoring.md#size-of-a-scrape), which a scrape may have to ask for.
+                        and rejections are also labelled by name. `reprise_endpoint_*` has `kind` and `endpoint`. An endpoint has
+                        the series about a replay only while one runs.
 
                         """ + table);
     }

@@ -26,7 +26,6 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.ThreadPools;
-import io.reprise.broker.model.spi.management.MetricDetails;
 import io.reprise.broker.model.spi.wire.ListenerView;
 import io.reprise.broker.model.spi.wire.Protocol;
 import io.reprise.broker.model.spi.wire.WireRegistry;
@@ -64,7 +63,6 @@ final class MonitoredCluster implements InMemoryCluster.Environment, AutoCloseab
     private final InMemoryCluster cluster;
     private Node owner;
     private boolean databaseAway;
-    private @Nullable MetricDetails details;
 
     MonitoredCluster(Recording recording, int nodes, FormatLevel level) {
         this.recording = recording;
@@ -141,24 +139,10 @@ final class MonitoredCluster implements InMemoryCluster.Environment, AutoCloseab
         return schedulers.stream().mapToLong(ManualScheduler::submitted).sum();
     }
 
-    /** Makes the scrapes ask for details, instead of taking the default. */
-    void askFor(@Nullable MetricDetails wanted) {
-        details = wanted;
-    }
-
-    /** Makes it an installation that has been upgraded from release 1.5. */
-    void predateDetails() {
-        cluster.catalog().levels().forgetCreator();
-    }
-
     String scrape(Node node) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try {
-            if (details == null) {
-                node.broker().writeMetrics(out);
-            } else {
-                node.broker().writeMetrics(out, details);
-            }
+            node.broker().writeMetrics(out);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -7,21 +7,10 @@ public final class InMemoryLevelTable implements LevelTable {
 
     private volatile FormatLevel level = FormatLevel.LATEST;
     private volatile boolean excluded;
-    private volatile boolean namesItsCreator = true;
     private volatile Runnable afterExclusion = () -> {};
 
     public void set(FormatLevel stored) {
         level = stored;
-    }
-
-    /** Makes it a database that a release before 1.6 has created. */
-    public void forgetCreator() {
-        namesItsCreator = false;
-    }
-
-    @Override
-    public boolean namesItsCreator() {
-        return namesItsCreator;
     }
 
     /** Runs an action between the two steps of finalizing. */

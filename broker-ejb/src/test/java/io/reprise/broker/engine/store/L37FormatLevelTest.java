@@ -68,21 +68,6 @@ class L37FormatLevelTest {
     }
 
     @Test
-    void aNewSchemaNamesItsCreatorAndAMigratedOneDoesNot() throws SQLException {
-        createAt(FormatLevel.PREVIOUS);
-        try (Database database = connect(UpgradePolicy.HOLD)) {
-            assertThat(database.levels().namesItsCreator()).isTrue();
-        }
-
-        server.execute("UPDATE " + schema + ".reprise_schema_history SET installed_by = 'reprise'");
-
-        try (Database database = connect(UpgradePolicy.AUTOMATIC)) {
-            assertThat(database.levels().level()).isEqualTo(FormatLevel.LATEST);
-            assertThat(database.levels().namesItsCreator()).isFalse();
-        }
-    }
-
-    @Test
     @NeedsOwnDatabase
     void aMissingPrivilegeLeavesTheWayBackOpen() throws SQLException {
         createAt(FormatLevel.PREVIOUS);

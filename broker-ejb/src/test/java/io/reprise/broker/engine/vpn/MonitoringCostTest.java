@@ -15,7 +15,6 @@ import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.management.Alarms;
-import io.reprise.broker.model.spi.management.MetricDetails;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -56,7 +55,7 @@ class MonitoringCostTest {
 
     private int scrape() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        metrics.write(out, MetricDetails.ALL);
+        metrics.write(out);
         return out.size();
     }
 

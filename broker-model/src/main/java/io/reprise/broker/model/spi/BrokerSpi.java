@@ -4,7 +4,6 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.definition.BrokerDefinitions;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.management.VpnView;
-import io.reprise.broker.model.spi.management.MetricDetails;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.model.vpn.VpnName;
@@ -59,10 +58,7 @@ public interface BrokerSpi extends Singletons {
      */
     <T> T shared(Class<T> type, Supplier<T> maker);
 
-    /** Writes some details, or none if a release before 1.6 created the database: its scrape job may have no room for them. */
     void writeMetrics(OutputStream out) throws IOException;
-
-    void writeMetrics(OutputStream out, MetricDetails details) throws IOException;
 
     void close(Duration drain);
 }

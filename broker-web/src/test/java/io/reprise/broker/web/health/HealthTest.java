@@ -124,23 +124,11 @@ class HealthTest {
         assertThat(answer.text()).contains("# TYPE reprise_", "vpn=\"default\"", "vpn=\"other\"");
     }
 
-    @Test
-    void aScrapeChoosesItsDetails() {
-        String detail = "reprise_endpoint_delivering_messages";
-
-        assertThat(server.as("monitor").get("metrics?details=all&cluster=east").text())
-                .contains(detail);
-        assertThat(server.as("monitor").get("metrics?details=none").text())
-                .contains("reprise_endpoint_messages")
-                .doesNotContain(detail);
-    }
-
-    @Test
-    void anUnknownChoiceOfDetailsIsRefused() {
-        TestResponse answer = server.as("monitor").get("metrics?details=many");
-
-        assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.text()).contains("'many'", "all, some, none");
+    @ParameterizedTest
+    @ValueSource(strings = {"details=all&cluster=east", "details=none", "details=many"})
+    void aScrapeHasAllSeriesWhateverItsParameters(String query) {
+        assertThat(server.as("monitor").get("metrics?" + query).text())
+                .contains("reprise_endpoint_delivering_messages");
     }
 
     @Test

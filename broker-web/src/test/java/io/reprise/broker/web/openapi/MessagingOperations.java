@@ -130,11 +130,6 @@ final class MessagingOperations {
                                 "")
                         .failsWith(ErrorCode.INVALID_TOPIC, ErrorCode.NOT_FOUND),
                 Description.of("MetricsResource.metrics", "The broker's metrics as Prometheus text.")
-                        .with(List.of(Parameters.query(
-                                "details",
-                                new StringSchema()._enum(List.of("all", "some", "none")),
-                                "How many of the series that release 1.6 added are included. The default is none if an earlier release"
-                                        + " created the database, and otherwise some.")))
                         .plain("text/plain", new StringSchema(), "Prometheus text format 0.0.4.", ""),
                 Description.of(
                                 "HealthResource.live",

@@ -22,7 +22,6 @@ import io.reprise.broker.model.spi.CoordinationSpi;
 import io.reprise.broker.model.spi.RedeliverySpi;
 import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.spi.VpnSpi;
-import io.reprise.broker.model.spi.management.MetricDetails;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.model.vpn.Replay;
@@ -226,11 +225,6 @@ public final class RoutedBroker implements BrokerSpi {
     @Override
     public void writeMetrics(OutputStream out) throws IOException {
         local.writeMetrics(out);
-    }
-
-    @Override
-    public void writeMetrics(OutputStream out, MetricDetails details) throws IOException {
-        local.writeMetrics(out, details);
     }
 
     @Override
