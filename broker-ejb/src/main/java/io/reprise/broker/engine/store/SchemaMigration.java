@@ -56,6 +56,9 @@ final class SchemaMigration {
 
     private static final List<String> LEVEL_SIX = List.of("V30__format_level_6.sql");
 
+    /** These run while all nodes are stopped. */
+    private static final List<String> LEVEL_SEVEN = List.of("V31__format_level_7.sql");
+
     private SchemaMigration() {}
 
     static List<String> migrations(FormatLevel level) {
@@ -66,6 +69,7 @@ final class SchemaMigration {
             case FOUR -> LEVEL_FOUR;
             case FIVE -> LEVEL_FIVE;
             case SIX -> LEVEL_SIX;
+            case SEVEN -> LEVEL_SEVEN;
         };
     }
 

@@ -29,43 +29,41 @@ final class SqlLevelTable implements LevelTable {
         this.options = options;
     }
 
-    /** Migrates the schema to the previous release's level at least, and further if the policy allows it. */
+    /** Migrates the schema to the minimum level at least, and further if the policy allows it. */
     void migrateAtStart() {
         boolean predatesLevels =
                 query(SchemaMigration::appliedVersion) < SchemaMigration.lastVersion(FormatLevel.OLDEST);
-        if (!refresh().allows(FormatLevel.PREVIOUS)) {
+        if (!refresh().allows(options.minimumLevel())) {
             excludeRetiredLevels();
         }
         if (level() != FormatLevel.LATEST && raisesAtStart(predatesLevels)) {
             raise();
-        } else if (!level().allows(FormatLevel.PREVIOUS)) {
-            raiseTo(FormatLevel.PREVIOUS);
+        } else if (!level().allows(options.minimumLevel())) {
+            raiseTo(options.minimumLevel());
         } else {
             SchemaMigration.run(dataSource, galera, SchemaMigration.lastVersion(level()));
         }
     }
 
-    /** Shuts out the releases before the previous one. Throws while any other broker serves the database. */
+    /** Shuts out the 1.x releases. Throws while any other broker serves the database. */
     private void excludeRetiredLevels() {
         EarlierOwners owners = query(EarlierOwners::read);
         if (owners.first().isEmpty()) {
             return;
         }
         query(connection -> owners.watch(connection, options)).ifPresent(this::requireFinalized);
-        SchemaMigration.run(dataSource, galera, SchemaMigration.firstVersion(FormatLevel.PREVIOUS));
+        SchemaMigration.run(dataSource, galera, SchemaMigration.firstVersion(options.minimumLevel()));
         // One of them may have taken a VPN over since the first check.
         query(owners::running).ifPresent(this::requireFinalized);
     }
 
     /** The running node may have raised the level meanwhile, as when two nodes of this release start together. */
     private void requireFinalized(String runningNode) {
-        if (!refresh().allows(FormatLevel.PREVIOUS)) {
+        if (!refresh().allows(options.minimumLevel())) {
             throw new BrokerException(
                     ErrorCode.DATABASE_ACCESS_REFUSED,
-                    "This release needs format level " + FormatLevel.PREVIOUS.number() + ", but node '" + runningNode
-                            + "' is using the database at level " + level().number() + ". If it runs release "
-                            + FormatLevel.PREVIOUS_RELEASE
-                            + ", run 'reprise upgrade finalize' against it. Otherwise stop all nodes of earlier releases.");
+                    "Node '" + runningNode
+                            + "' runs a 1.x release on this database. Stop all 1.x nodes to upgrade it.");
         }
     }
 

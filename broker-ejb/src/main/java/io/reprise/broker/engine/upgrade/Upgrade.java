@@ -50,7 +50,7 @@ public final class Upgrade implements UpgradeSpi {
     @Override
     public FormatLevel level() {
         LevelTable levels = table;
-        return levels == null ? FormatLevel.PREVIOUS : levels.level();
+        return levels == null ? FormatLevel.MINIMUM : levels.level();
     }
 
     @Override

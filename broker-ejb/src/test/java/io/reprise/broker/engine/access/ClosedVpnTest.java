@@ -8,7 +8,6 @@ import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.object.ObjectKind;
@@ -30,7 +29,7 @@ class ClosedVpnTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void admitsOnlyKnownClientsOnEveryNode(int node) {
-        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.PREVIOUS, 2)) {
+        try (InMemoryCluster cluster = InMemoryCluster.start(2)) {
             Broker api = cluster.node(node).api();
             List<ClientIdentity> strangers = List.of(
                     ClientIdentity.inServer("ann"),

@@ -12,7 +12,6 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.object.ObjectKind;
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the rights of a user whose name is similar to a client username. */
 class SimilarNamesTest {
@@ -99,10 +97,9 @@ class SimilarNamesTest {
                 .isFalse();
     }
 
-    @ParameterizedTest
-    @EnumSource(from = "FIVE")
-    void rulesOfAnAliasApplyToOpenConnectionsOnEveryNode(FormatLevel level) {
-        try (InMemoryCluster cluster = InMemoryCluster.startAt(level, 2)) {
+    @Test
+    void rulesOfAnAliasApplyToOpenConnectionsOnEveryNode() {
+        try (InMemoryCluster cluster = InMemoryCluster.start(2)) {
             List<MessageVpn> connections = Stream.of(0, 1)
                     .map(node -> cluster.node(node).api().vpn(Broker.DEFAULT_VPN, inexact("checkout", "desk", "Till")))
                     .toList();
@@ -115,8 +112,8 @@ class SimilarNamesTest {
     }
 
     @Test
-    void rulesApplyOnEveryNodeBeforeTheUpgradeIsFinalized() {
-        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.PREVIOUS, 2)) {
+    void rulesApplyOnEveryNode() {
+        try (InMemoryCluster cluster = InMemoryCluster.start(2)) {
             restrictTill(cluster);
 
             for (int node = 0; node < 2; node++) {
@@ -129,10 +126,9 @@ class SimilarNamesTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(from = "FIVE")
-    void rulesApplyToDirectMessagesOnAnotherNode(FormatLevel level) {
-        try (InMemoryCluster cluster = InMemoryCluster.startAt(level, 2)) {
+    @Test
+    void rulesApplyToDirectMessagesOnAnotherNode() {
+        try (InMemoryCluster cluster = InMemoryCluster.start(2)) {
             restrictTill(cluster);
             Message direct = Message.to(TopicName.of("a"))
                     .deliveryMode(DeliveryMode.DIRECT)
@@ -147,10 +143,9 @@ class SimilarNamesTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(from = "FIVE")
-    void rulesApplyToASessionsSubscriptionsOnAnotherNode(FormatLevel level) {
-        try (InMemoryCluster cluster = InMemoryCluster.startAt(level, 2)) {
+    @Test
+    void rulesApplyToASessionsSubscriptionsOnAnotherNode() {
+        try (InMemoryCluster cluster = InMemoryCluster.start(2)) {
             restrictTill(cluster);
             LockSpi lock = cluster.node(1)
                     .broker()
@@ -168,8 +163,8 @@ class SimilarNamesTest {
     }
 
     @Test
-    void rulesAndLimitsApplyToEndpointsOnAnotherNodeBeforeTheUpgradeIsFinalized() {
-        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.PREVIOUS, 2)) {
+    void rulesAndLimitsApplyToEndpointsOnAnotherNode() {
+        try (InMemoryCluster cluster = InMemoryCluster.start(2)) {
             restrictTill(cluster);
             cluster.node(0)
                     .administration()

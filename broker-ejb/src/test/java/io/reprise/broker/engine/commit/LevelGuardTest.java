@@ -18,23 +18,23 @@ class LevelGuardTest {
 
     enum Cause {
         RELEASED,
-        @SinceLevel(6)
+        @SinceLevel(7)
         ADDED
     }
 
-    @SinceLevel(6)
+    @SinceLevel(7)
     record Added() {}
 
     record Extended(
-            Cause cause, List<Object> parts, @SinceLevel(6) long extra) {}
+            Cause cause, List<Object> parts, @SinceLevel(7) long extra) {}
 
     @Test
     void findsANewRecordComponentOrConstantAtAnyDepth() {
-        new LevelGuard(FormatLevel.PREVIOUS).check(new Extended(Cause.RELEASED, List.of("text"), 0));
+        new LevelGuard(FormatLevel.SIX).check(new Extended(Cause.RELEASED, List.of("text"), 0));
 
         for (Object part : List.of(new Added(), Optional.of(Cause.ADDED), new Extended(Cause.RELEASED, List.of(), 1))) {
             Extended whole = new Extended(Cause.RELEASED, List.of(part), 0);
-            assertThatThrownBy(() -> new LevelGuard(FormatLevel.PREVIOUS).check(whole))
+            assertThatThrownBy(() -> new LevelGuard(FormatLevel.SIX).check(whole))
                     .hasMessageContaining("reprise upgrade finalize");
             new LevelGuard(FormatLevel.LATEST).check(whole);
         }
@@ -51,9 +51,9 @@ class LevelGuardTest {
         assertThat(SettingsJson.write(list.defaults())).contains("released").doesNotContain("added");
         assertThat(SettingsJson.readInto(list.defaults(), SettingsJson.write(set)))
                 .isEqualTo(set);
-        list.defaults().requireWritable(FormatLevel.PREVIOUS);
+        list.defaults().requireWritable(FormatLevel.SIX);
         set.requireWritable(FormatLevel.LATEST);
-        assertThatThrownBy(() -> set.requireWritable(FormatLevel.PREVIOUS))
-                .hasMessageContaining("The attribute added needs format level 6");
+        assertThatThrownBy(() -> set.requireWritable(FormatLevel.SIX))
+                .hasMessageContaining("The attribute added needs format level 7");
     }
 }

@@ -165,7 +165,7 @@ class HealthyDayAlertsTest extends AlertFixture {
 
     @Test
     void clusterIsUpgradedNodeByNode() {
-        useTwoNodes(FormatLevel.PREVIOUS);
+        useTwoNodes(FormatLevel.SIX);
         broker.consume(ORDERS, 240);
         broker.run(2, evenly(120));
 

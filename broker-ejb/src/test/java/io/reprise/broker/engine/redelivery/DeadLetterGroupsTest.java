@@ -14,7 +14,6 @@ import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.logging.StackFrames;
 import io.reprise.broker.model.management.DeadLetterCounts;
 import io.reprise.broker.model.management.DeadLetterFilter;
@@ -23,7 +22,6 @@ import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.management.MessageMatches;
 import io.reprise.broker.model.management.MessageSelection;
-import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
@@ -274,8 +272,8 @@ class DeadLetterGroupsTest extends QueueFixture {
     }
 
     @Test
-    void aClusterGroupsByTextUntilItsUpgradeIsFinalized() {
-        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.PREVIOUS, 2)) {
+    void anotherNodeGroupsAndActsByCause() {
+        try (InMemoryCluster cluster = InMemoryCluster.start(2)) {
             BrokerAdapter other = new BrokerAdapter(
                     cluster.node(cluster.node(0).owns("default") ? 1 : 0).broker());
             other.administration("default")
@@ -295,13 +293,6 @@ class DeadLetterGroupsTest extends QueueFixture {
             }
             EndpointMessages dead = other.administration("default").messages(EndpointKind.QUEUE, DMQ);
             Awaitility.await().until(() -> dead.count() == 2);
-            assertThat(dead.deadLetterGroups())
-                    .extracting(DeadLetterGroup::id)
-                    .isEqualTo(dead.after(0, 9).stream()
-                            .map(MessageView::deadLetterGroupId)
-                            .toList());
-
-            cluster.finalizeUpgrade();
 
             String id = dead.after(0, 1).get(0).deadLetterGroupId();
             assertThat(dead.countDeadLetters(DeadLetterFilter.NONE, ENOUGH).groups())

@@ -8,7 +8,6 @@ import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.message.Message;
@@ -82,7 +81,7 @@ class ReplayResultTest {
 
     @Test
     void anotherNodeCountsDeadLettersAndTheirTwins() {
-        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.PREVIOUS, 2)) {
+        try (InMemoryCluster cluster = InMemoryCluster.start(2)) {
             BrokerSpi other =
                     cluster.node(cluster.node(0).owns("default") ? 1 : 0).broker();
             VpnAdministration vpn = new BrokerAdapter(other).administration("default");

@@ -6,33 +6,26 @@ import io.reprise.broker.engine.fixture.SteadyState;
 import io.reprise.broker.engine.fixture.TestBroker;
 import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.model.compat.BrokerAdapter;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.Broker;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SteadyStateReplayTest {
-    @ParameterizedTest
-    @MethodSource("levels")
-    void eachUseCaseCompletes(FormatLevel level) {
-        try (InMemoryBroker broker = InMemoryBroker.startAt(level)) {
+    @Test
+    void eachUseCaseCompletes() {
+        try (InMemoryBroker broker = InMemoryBroker.start()) {
             runAll(broker.broker(), 1);
         }
-    }
-
-    static Stream<FormatLevel> levels() {
-        return Stream.of(FormatLevel.PREVIOUS, FormatLevel.LATEST);
     }
 
     @Tag("slow")
     @Test
     void eachUseCaseCompletesOnTenTimesTheLog() {
-        try (InMemoryBroker broker = InMemoryBroker.startAt(FormatLevel.LATEST)) {
+        try (InMemoryBroker broker = InMemoryBroker.start()) {
             runAll(broker.broker(), 10);
         }
     }

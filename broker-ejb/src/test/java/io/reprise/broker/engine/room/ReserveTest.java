@@ -4,15 +4,12 @@ import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.AlarmCode;
-import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -223,21 +220,6 @@ class ReserveTest extends RoomFixture {
             Delivery delivery = TestVpn.next(session);
             assertThat(delivery.message().correlationId()).isEqualTo("n" + i);
             broker.acknowledge(delivery);
-        }
-    }
-
-    @Test
-    void theReserveNeedsAFinalizedUpgrade() {
-        try (InMemoryBroker upgrading = InMemoryBroker.startAt(FormatLevel.PREVIOUS)) {
-            VpnSettings reserving = VpnSettings.DEFAULTS.with(VpnAttributes.SPOOL_RESERVE_PERCENT, 10L);
-            assertThatThrownBy(() -> upgrading.administration().changeVpn(reserving, -1))
-                    .hasMessageContaining("upgrade finalize");
-
-            upgrading.finalizeUpgrade();
-            upgrading.administration().changeVpn(reserving, -1);
-
-            assertThat(upgrading.administration().vpn().settings().spoolReservePercent())
-                    .isEqualTo(10);
         }
     }
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.OverLink;
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class LinkedTransactedSendTest {
     @Test
     void aSendToAMissingQueueFailsInsteadOfTheCommit() {
-        try (InMemoryBroker broker = InMemoryBroker.startAt(FormatLevel.PREVIOUS)) {
+        try (InMemoryBroker broker = InMemoryBroker.start()) {
             VpnSpi vpn = broker.broker().routing().open(Caller.management(Broker.DEFAULT_VPN));
             Message reply = TestVpn.message("#P2P/QUE/#TEMP/gone", "reply");
             assertThatThrownBy(() -> vpn.requireSend(reply, 0)).hasMessageContaining("does not exist");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.spi.transfer.SubscriberText;
 import io.reprise.broker.model.topic.TopicFilter;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +15,7 @@ class SubscriberTextTest {
     private static final TopicFilter NEWS = TopicFilter.of("news");
     private static final SubscriberText TEXT = new SubscriberText("jms.topic.news", "\ta = 1\r\n", true);
 
-    private InMemoryBroker broker = InMemoryBroker.startAt(FormatLevel.PREVIOUS);
+    private InMemoryBroker broker = InMemoryBroker.start();
 
     @BeforeEach
     void subscribe() {

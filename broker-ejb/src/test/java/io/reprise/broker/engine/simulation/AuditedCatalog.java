@@ -4,7 +4,6 @@ import io.reprise.broker.engine.simulation.AuditedClientSteps.Consume;
 import io.reprise.broker.engine.simulation.AuditedClientSteps.Work;
 import io.reprise.broker.model.endpoint.EndpointAttribute;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.settings.Attribute;
 import java.util.ArrayList;
@@ -46,12 +45,6 @@ final class AuditedCatalog {
     static List<Step> draw(long seed, boolean clustered) {
         RandomChoices choices = new RandomChoices(clustered ? ~seed : seed);
         List<Step> steps = new AuditedCatalog(choices).draw();
-        if (!clustered && choices.percent(25)) {
-            steps.add(
-                    steps.size() - choices.below(STEPS / 2),
-                    new AuditedOperatorSteps.SetFormatLevel(FormatLevel.LATEST));
-            steps.add(0, new AuditedOperatorSteps.SetFormatLevel(FormatLevel.PREVIOUS));
-        }
         for (int erasures = choices.pick(0, 1, 3); erasures > 0; erasures--) {
             steps.add(steps.size() - 1 - choices.below(STEPS), AuditedErasures.Erase.draw(choices));
         }

@@ -1,7 +1,6 @@
 package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.management.VpnAdministration;
@@ -54,14 +53,6 @@ final class AuditedOperatorSteps {
                         endpoint.replay.cancelled = true;
                         world.administration().replays().cancel(endpoint.config.kind(), name);
                     });
-        }
-    }
-
-    /** A trace may begin at the previous release's level, and finalize the upgrade at any later step. */
-    record SetFormatLevel(FormatLevel level) implements Step {
-        @Override
-        public void apply(World world) {
-            world.deployment.store().formatLevel(level);
         }
     }
 

@@ -189,11 +189,11 @@ class GaleraStoreTest {
 
     @Test
     void anUpgradeIsFinalizedOnAnotherMemberWhileTheOwnerAppends() {
-        DatabaseOptions held = OPTIONS.withUpgrade(UpgradePolicy.HOLD);
+        DatabaseOptions held = OPTIONS.withUpgrade(UpgradePolicy.HOLD).withMinimumLevel(FormatLevel.SIX);
         try (Database owner = Database.connect(member(0).jdbcUrl(schema), GALERA.user(), GALERA.password(), held);
                 Database other = Database.connect(member(1).jdbcUrl(schema), GALERA.user(), GALERA.password(), held);
                 VpnStore store = takeOver(owner)) {
-            assertThat(store.formatLevel()).isEqualTo(FormatLevel.PREVIOUS);
+            assertThat(store.formatLevel()).isEqualTo(FormatLevel.SIX);
             CompletableFuture<Void> finalizing = CompletableFuture.runAsync(
                     () -> {
                         other.levels().excludeOlderBrokers();

@@ -121,11 +121,6 @@ public final class InMemoryVpnStore implements VpnStore {
         return rows.levels.level();
     }
 
-    /** Sets the format level of the whole database. */
-    public void formatLevel(FormatLevel level) {
-        rows.levels.set(level);
-    }
-
     /** Reports each entry that this or a later owner appends, before any other write can follow it. */
     public void onAppend(Consumer<LogEntry> listener) {
         synchronized (rows) {

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -28,10 +29,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mariadb.jdbc.MariaDbDataSource;
 
+/** Level 6 stands for the previous release in the tests of rolling upgrades, which lower the minimum level to it. */
 @NullMarked
 class L37FormatLevelTest {
 
-    private static final long PREVIOUS_VERSION = 29;
+    private static final long PREVIOUS_VERSION = 30;
     private static final DatabaseOptions IMPATIENT =
             DatabaseOptions.defaults().withUpgrade(UpgradePolicy.ROLLING).withLiveOwnerWait(Duration.ZERO);
 
@@ -40,12 +42,12 @@ class L37FormatLevelTest {
 
     @Test
     void onlyASingleServerWithoutALiveOwnerRaisesTheLevelAtItsStart() throws SQLException {
-        createAt(FormatLevel.PREVIOUS);
+        createAt(FormatLevel.SIX);
         try (Database held = connect(UpgradePolicy.HOLD)) {
-            assertThat(levelAtStart(UpgradePolicy.ROLLING)).isEqualTo(FormatLevel.PREVIOUS);
+            assertThat(levelAtStart(UpgradePolicy.ROLLING)).isEqualTo(FormatLevel.SIX);
             try (VpnStore owned = held.openVpn("default", "active")) {
-                assertThat(owned.formatLevel()).isEqualTo(FormatLevel.PREVIOUS);
-                assertThat(levelAtStart(UpgradePolicy.AUTOMATIC)).isEqualTo(FormatLevel.PREVIOUS);
+                assertThat(owned.formatLevel()).isEqualTo(FormatLevel.SIX);
+                assertThat(levelAtStart(UpgradePolicy.AUTOMATIC)).isEqualTo(FormatLevel.SIX);
             }
             assertThat(recordedVersion()).isEqualTo(PREVIOUS_VERSION);
             soon().until(() -> number("SELECT IS_FREE_LOCK('" + OwnerLock.name(schema, "default") + "')") == 1);
@@ -70,7 +72,7 @@ class L37FormatLevelTest {
     @Test
     @NeedsOwnDatabase
     void aMissingPrivilegeLeavesTheWayBackOpen() throws SQLException {
-        createAt(FormatLevel.PREVIOUS);
+        createAt(FormatLevel.SIX);
         server.execute("GRANT SELECT, INSERT, UPDATE, DELETE ON " + schema + ".* TO no_ddl@'%' IDENTIFIED BY 'no_ddl'");
         LevelTable levels = new SqlLevelTable(dataSource("no_ddl", "no_ddl"), false, DatabaseOptions.defaults());
 
@@ -82,12 +84,12 @@ class L37FormatLevelTest {
 
     @Test
     void anInterruptedFinalizingKeepsTheOldLevelAndCanBeCompleted() throws SQLException {
-        createAt(FormatLevel.PREVIOUS);
+        createAt(FormatLevel.SIX);
         try (Database first = connect(UpgradePolicy.HOLD)) {
             first.levels().excludeOlderBrokers();
 
             try (Database second = connect(UpgradePolicy.ROLLING)) {
-                assertThat(second.levels().level()).isEqualTo(FormatLevel.PREVIOUS);
+                assertThat(second.levels().level()).isEqualTo(FormatLevel.SIX);
                 assertThat(second.levels().excludesOlderBrokers()).isTrue();
                 second.levels().raise();
             }
@@ -101,7 +103,7 @@ class L37FormatLevelTest {
         SchemaMigration.run(
                 dataSource(server.user(), server.password()), false, SchemaMigration.firstVersion(FormatLevel.TWO));
 
-        assertThat(levelAtStart(UpgradePolicy.ROLLING)).isEqualTo(FormatLevel.PREVIOUS);
+        assertThat(levelAtStart(UpgradePolicy.ROLLING)).isEqualTo(FormatLevel.SIX);
         assertThat(levelAtStart(UpgradePolicy.AUTOMATIC)).isEqualTo(FormatLevel.LATEST);
     }
 
@@ -120,7 +122,7 @@ class L37FormatLevelTest {
 
             server.execute("GRANT CREATE, ALTER ON %s.* TO %s@'%%'".formatted(globally ? "*" : schema, schema));
 
-            soon().until(() -> UpgradeSpi.of(node.broker).level() == FormatLevel.LATEST);
+            soon().until(() -> UpgradeSpi.of(node.broker).storedLevel().orElse(null) == FormatLevel.LATEST);
         } finally {
             pool.close();
         }
@@ -156,42 +158,40 @@ class L37FormatLevelTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ONE, HOLD, FIVE", "TWO, ROLLING, FIVE", "FOUR, HOLD, FIVE", "THREE, AUTOMATIC, SIX"})
-    void aRetiredLevelEndsAtTheStartAlsoAfterItsOwnerCrashed(
-            FormatLevel retired, UpgradePolicy policy, FormatLevel expected) throws SQLException {
+    @CsvSource({"ONE, HOLD", "THREE, AUTOMATIC", "FIVE, HOLD", "SIX, ROLLING"})
+    void aRetiredLevelEndsAtTheStartAlsoAfterItsOwnerCrashed(FormatLevel retired, UpgradePolicy policy)
+            throws SQLException {
         createAt(retired);
         addOwner(true);
 
         try (Database database = connect(IMPATIENT.withUpgrade(policy).withOwnerSilence(Duration.ofSeconds(1)))) {
-            assertThat(database.levels().level()).isEqualTo(expected);
+            assertThat(database.levels().level()).isEqualTo(FormatLevel.SEVEN);
         }
 
-        assertThat(number("SELECT MAX(level) FROM format_level")).isEqualTo(expected.number());
-        assertThat(recordedVersion()).isEqualTo(SchemaMigration.lastVersion(expected));
+        assertThat(number("SELECT MAX(level) FROM format_level")).isEqualTo(FormatLevel.SEVEN.number());
+        assertThat(recordedVersion()).isEqualTo(SchemaMigration.lastVersion(FormatLevel.SEVEN));
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @ExpectsBackgroundError("This release needs format level")
+    @ExpectsBackgroundError("runs a 1.x release")
     void aNodeWaitsAtARetiredLevelUntilTheOwnerFinalizesOrStops(boolean finalizes) throws SQLException {
         createAt(FormatLevel.FOUR);
         addOwner(false);
         try (Connection owner = server.connect(schema)) {
             SchemaMigration.queryLong(owner, "SELECT GET_LOCK('" + OwnerLock.name(schema, "hr") + "', 0)");
             try (BrokerNode node = new BrokerNode(() -> connect(IMPATIENT))) {
-                node.awaitAlarm(
-                        "database-away",
-                        "node 'old' is using the database at level 4. If it runs release 1.3, run 'reprise upgrade finalize'");
+                node.awaitAlarm("database-away", "Node 'old' runs a 1.x release");
                 assertThat(recordedVersion()).isEqualTo(27);
 
                 if (finalizes) {
-                    createAt(FormatLevel.PREVIOUS);
+                    createAt(FormatLevel.SEVEN);
                 } else {
                     SchemaMigration.queryLong(owner, "SELECT RELEASE_ALL_LOCKS()");
                 }
 
                 soon().until(() -> UpgradeSpi.of(node.broker).storedLevel().isPresent());
-                assertThat(UpgradeSpi.of(node.broker).level()).isEqualTo(FormatLevel.PREVIOUS);
+                assertThat(UpgradeSpi.of(node.broker).level()).isEqualTo(FormatLevel.SEVEN);
             }
         }
     }
@@ -209,7 +209,7 @@ class L37FormatLevelTest {
             return start.isDone();
         });
 
-        assertThatThrownBy(start::join).hasMessageContaining("node 'old' is using the database");
+        assertThatThrownBy(start::join).hasMessageContaining("Node 'old' runs a 1.x release");
         assertThat(recordedVersion()).isEqualTo(27);
     }
 
@@ -217,7 +217,7 @@ class L37FormatLevelTest {
     void onlyTheFirstFinalizingDeletesTheSummariesThatARestoreLeftBehind() throws SQLException {
         createAt(FormatLevel.FOUR);
         DataSource source = dataSource(server.user(), server.password());
-        SchemaMigration.run(source, false, SchemaMigration.lastVersion(FormatLevel.FIVE));
+        SchemaMigration.run(source, false, SchemaMigration.lastVersion(FormatLevel.SIX));
 
         for (long kept : List.of(0L, 1L)) {
             server.execute("INSERT INTO " + schema + ".entry_segment VALUES ('default', 0, 512, '')");
@@ -229,8 +229,11 @@ class L37FormatLevelTest {
 
     /** A statement that waits for a table's lock, or copies the table, holds up every commit behind it. */
     @Test
-    void theNewLevelsMigrationsCannotHoldUpCommits() {
-        assertThat(SchemaMigration.migrations(FormatLevel.LATEST).stream()
+    void theMigrationsOfARollingUpgradeCannotHoldUpCommits() {
+        assertThat(Stream.of(FormatLevel.values())
+                        .filter(level -> level.allows(FormatLevel.MINIMUM))
+                        .flatMap(level -> SchemaMigration.migrations(level).stream()
+                                .limit(level == FormatLevel.MINIMUM ? 1 : Long.MAX_VALUE))
                         .flatMap(file -> ((MigrationScript) MigrationScript.load(file)).statements().stream()))
                 .isNotEmpty()
                 .allMatch(sql -> sql.matches("(?s)CREATE TABLE .*|ALTER TABLE \\w+ WAIT 1\\s.*ALGORITHM ?= ?INSTANT"));
@@ -257,7 +260,7 @@ class L37FormatLevelTest {
     }
 
     private Database connect(UpgradePolicy policy) {
-        return connect(DatabaseOptions.defaults().withUpgrade(policy));
+        return connect(DatabaseOptions.defaults().withUpgrade(policy).withMinimumLevel(FormatLevel.SIX));
     }
 
     private Database connect(DatabaseOptions options) {

@@ -15,6 +15,7 @@ import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.object.ObjectKind;
+import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
 import jakarta.persistence.Entity;
@@ -39,8 +40,8 @@ final class DeclaredFormats {
 
     private static final String ROOT = "io.reprise.broker.";
 
-    /** The types that hand-written codecs encode. Their enums count by ordinal. */
-    private static final List<String> HAND_WRITTEN = List.of(
+    /** The types that hand-written codecs store. Their enums count by ordinal. */
+    private static final List<String> STORED = List.of(
             "engine.log.EntryHead",
             "engine.slot.SlotUnit",
             "engine.state.BacklogRoles$Role",
@@ -52,7 +53,10 @@ final class DeclaredFormats {
             "model.message.DeliveryMode",
             "model.message.BodyKind",
             "model.message.Envelope",
-            "model.spi.consumer.DeliveryAction",
+            "model.spi.consumer.DeliveryAction");
+
+    /** The types that hand-written codecs send. Their enums count by ordinal. */
+    private static final List<String> SENT = List.of(
             "engine.cluster.NodeIdentity",
             "engine.cluster.link.PacketType",
             "engine.cluster.link.Frame",
@@ -71,6 +75,7 @@ final class DeclaredFormats {
     private static final Map<String, List<Class<?>>> CLASSES = new HashMap<>();
 
     private final Set<String> lines = new TreeSet<>();
+    private final Set<String> names = new TreeSet<>();
     private final FormatLevel level;
 
     private DeclaredFormats(FormatLevel level) {
@@ -78,13 +83,8 @@ final class DeclaredFormats {
     }
 
     static Set<String> describe(FormatLevel level) throws ClassNotFoundException {
-        DeclaredFormats formats = new DeclaredFormats(level);
-        for (String name : HAND_WRITTEN) {
-            Class<?> type = Class.forName(ROOT + name);
-            if (formats.isReleased(type.getNestHost())) {
-                formats.addType(type, true);
-            }
-        }
+        DeclaredFormats formats = stored(level);
+        formats.addHandWritten(SENT);
         for (String name : ANSWERS) {
             formats.addType(Class.forName(ROOT + name), false);
         }
@@ -93,13 +93,33 @@ final class DeclaredFormats {
                 .filter(field -> field.getType() == ValueCodec.class)
                 .forEach(field -> formats.addType(field.getGenericType(), false));
         formats.fieldsIn("model.store").filter(DeclaredFormats::isColumn).forEach(formats::addColumn);
+        return formats.lines;
+    }
+
+    /** Returns what stored data refers to: each constant with its ordinal, each attribute, and each word of a choice. */
+    static Set<String> storedNames() throws ClassNotFoundException {
+        return stored(FormatLevel.LATEST).names;
+    }
+
+    private static DeclaredFormats stored(FormatLevel level) throws ClassNotFoundException {
+        DeclaredFormats formats = new DeclaredFormats(level);
+        formats.addHandWritten(STORED);
         Stream.of(VpnAttributes.ALL, ReplayLogAttributes.ALL).forEach(formats::addAttributes);
         formats.releasedConstants(EndpointKind.class)
                 .forEach(kind -> formats.addAttributes(
                         EndpointSettings.defaults((EndpointKind) kind).values().declaration()));
         formats.releasedConstants(ObjectKind.class)
                 .forEach(kind -> formats.addAttributes(((ObjectKind) kind).attributes()));
-        return formats.lines;
+        return formats;
+    }
+
+    private void addHandWritten(List<String> types) throws ClassNotFoundException {
+        for (String name : types) {
+            Class<?> type = Class.forName(ROOT + name);
+            if (isReleased(type.getNestHost())) {
+                addType(type, true);
+            }
+        }
     }
 
     private Stream<Field> fieldsIn(String packageName) {
@@ -137,13 +157,17 @@ final class DeclaredFormats {
     }
 
     private void addAttributes(AttributeList list) {
-        list.all().stream()
-                .filter(attribute -> level.allows(attribute.level()))
-                .forEach(attribute -> lines.add("attribute " + list.ofWhat() + "." + attribute.name() + " = '"
-                        + list.defaults().toStoredMap().get(attribute.name()) + "': "
-                        + (attribute.type() instanceof AttributeType.Choice<?> choice
-                                ? releasedWords(choice)
-                                : attribute.allowed())));
+        for (Attribute<?> attribute : list.all()) {
+            if (level.allows(attribute.level())) {
+                String name = "attribute " + list.ofWhat() + "." + attribute.name();
+                List<String> words =
+                        attribute.type() instanceof AttributeType.Choice<?> choice ? releasedWords(choice) : List.of();
+                names.add(name);
+                words.forEach(word -> names.add(name + " = " + word));
+                lines.add(name + " = '" + list.defaults().toStoredMap().get(attribute.name()) + "': "
+                        + (words.isEmpty() ? attribute.allowed() : words));
+            }
+        }
     }
 
     private <E extends Enum<E>> List<String> releasedWords(AttributeType.Choice<E> choice) {
@@ -168,19 +192,22 @@ final class DeclaredFormats {
     }
 
     private void addEnum(Class<?> type, boolean byOrdinal) {
-        List<String> names = releasedConstants(type).map(Enum::name).sorted().toList();
+        releasedConstants(type)
+                .forEach(constant ->
+                        names.add("constant " + name(type) + " " + constant.ordinal() + " " + constant.name()));
+        List<String> sorted = releasedConstants(type).map(Enum::name).sorted().toList();
         lines.add("enum " + name(type) + ": "
                 + (byOrdinal
                         ? releasedConstants(type)
                                 .map(constant -> constant.ordinal() + " " + constant.name())
                                 .toList()
-                        : names));
+                        : sorted));
         for (Field constant : type.getFields()) {
             SinceLevel since = constant.getAnnotation(SinceLevel.class);
             if (since != null
                     && since.value() == level.number() + 1
                     && (type == ErrorCode.class || !since.fallback().isEmpty())) {
-                assertThat(since.fallback()).as("the fallback of %s", constant).isIn(names);
+                assertThat(since.fallback()).as("the fallback of %s", constant).isIn(sorted);
             }
         }
     }

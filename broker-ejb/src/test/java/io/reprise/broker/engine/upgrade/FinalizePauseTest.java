@@ -42,7 +42,7 @@ class FinalizePauseTest {
                     url,
                     server.user(),
                     server.password(),
-                    DatabaseOptions.defaults().withUpgrade(UpgradePolicy.HOLD)),
+                    DatabaseOptions.defaults().withUpgrade(UpgradePolicy.HOLD).withMinimumLevel(FormatLevel.SIX)),
             EngineThreads.start(pools),
             EngineSettings.defaults("bench"),
             InstantSource.system());
@@ -76,7 +76,7 @@ class FinalizePauseTest {
         Duration longest = Duration.ofNanos(longestNanos);
         System.out.println("finalizing with " + WAITING + " waiting messages: the longest send took "
                 + longest.toMillis() + " ms");
-        assertThat(finalizing.join()).as("the level before").isEqualTo(FormatLevel.PREVIOUS);
+        assertThat(finalizing.join()).as("the level before").isEqualTo(FormatLevel.SIX);
         assertThat(longest).isLessThan(Duration.ofSeconds(2));
     }
 }

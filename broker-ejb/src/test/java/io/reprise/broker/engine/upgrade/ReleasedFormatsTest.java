@@ -1,7 +1,9 @@
 package io.reprise.broker.engine.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.reprise.broker.model.build.BuildInfo;
 import io.reprise.broker.model.format.FormatLevel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,20 +13,30 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Everything that is stored or sent at a released format level must be what the brokers of that release read. */
+/** Stored data stays readable, and a node sends and stores what the released nodes of its level read. */
 class ReleasedFormatsTest {
-    /** The file of a level holds the lines that differ from the level below. */
+    /** The golden files and the tests of each release's data cover the bytes, but do not hold every name. */
+    @Test
+    void everyNameThatRelease1StoredKeepsItsMeaning() throws Exception {
+        assertThat(DeclaredFormats.storedNames())
+                .containsAll(Files.readAllLines(Path.of("src/test/resources/stored-names-1.x.txt")));
+    }
+
+    static Stream<FormatLevel> runningLevels() {
+        return Stream.of(FormatLevel.values()).filter(level -> level.allows(FormatLevel.MINIMUM));
+    }
+
+    /** A level gets its file with its first release. */
     @ParameterizedTest
-    @EnumSource(names = {"ONE", "TWO", "THREE", "FOUR", "FIVE", "SIX"})
+    @MethodSource("runningLevels")
     void theFormatsOfAReleasedLevelAreUnchanged(FormatLevel level) throws Exception {
         Path baseline = Path.of("src/test/resources/format-level-" + level.number() + ".txt");
         Set<String> current = describe(level);
-        if (level != FormatLevel.OLDEST) {
-            current.removeAll(describe(FormatLevel.numbered(level.number() - 1)));
-        }
         Path written = Files.write(Path.of("target").resolve(baseline.getFileName()), current);
+        assumeTrue(Files.exists(baseline) || !BuildInfo.current().version().endsWith("-SNAPSHOT"), "not released yet");
+        assertThat(baseline).as("To release this level, copy %s", written).exists();
         List<String> released = Files.readAllLines(baseline);
 
         Stream<String> missing =
@@ -35,7 +47,7 @@ class ReleasedFormatsTest {
         assertThat(Stream.concat(missing, added))
                 .as(
                         "Declare a new format with @SinceLevel(%d); see CONTRIBUTING.md. Only if the bytes are unchanged, copy the line from %s to %s",
-                        FormatLevel.LATEST.number(), written, baseline)
+                        level.number() + 1, written, baseline)
                 .isEmpty();
     }
 
@@ -52,11 +64,11 @@ class ReleasedFormatsTest {
     }
     """;
 
-        assertThat(WrittenFormats.describe("A", source.formatted(""), FormatLevel.ONE))
+        assertThat(WrittenFormats.describe("A", source.formatted(""), FormatLevel.SEVEN))
                 .containsExactly("bytes A: Long NAME.write Byte(7)");
-        assertThat(WrittenFormats.describe("A", source.formatted("@SinceLevel(2)"), FormatLevel.TWO))
+        assertThat(WrittenFormats.describe("A", source.formatted("@SinceLevel(7)"), FormatLevel.SEVEN))
                 .containsExactly("bytes A: Long NAME.write Byte(7)");
-        assertThat(WrittenFormats.describe("A", source.formatted("@SinceLevel(3)"), FormatLevel.TWO))
+        assertThat(WrittenFormats.describe("A", source.formatted("@SinceLevel(8)"), FormatLevel.SEVEN))
                 .containsExactly("bytes A: NAME.write Byte(7)");
     }
 

@@ -27,9 +27,9 @@ import org.junit.jupiter.api.Test;
 
 class UpgradeTest {
 
-    private static final UpgradeSpi.Release OLD = new UpgradeSpi.Release(new BuildInfo("1.3.0", "unknown"), 5);
+    private static final UpgradeSpi.Release OLD = new UpgradeSpi.Release(new BuildInfo("0.9", "unknown"), 6);
 
-    private final InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.PREVIOUS, 2);
+    private final InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.SIX, 2);
     private final UpgradeSpi upgrade = UpgradeSpi.of(cluster.node(1).broker());
 
     @AfterEach
@@ -43,7 +43,7 @@ class UpgradeTest {
         assertThat(cluster.node(1).broker().cluster().remoteAlarms().get("node0"))
                 .hasSize(1);
 
-        assertThat(upgrade.finalizeUpgrade()).isEqualTo(FormatLevel.PREVIOUS);
+        assertThat(upgrade.finalizeUpgrade()).isEqualTo(FormatLevel.SIX);
 
         assertThat(upgrade.level()).isEqualTo(FormatLevel.LATEST);
         soon().until(() -> !hasAlarm(cluster.node(0)) && !hasAlarm(cluster.node(1)));
@@ -52,7 +52,7 @@ class UpgradeTest {
 
     @Test
     void finalizingWaitsForTheHandshakeWithANewMember() throws Exception {
-        assertThat(callDuringAHandshake(upgrade::finalizeUpgrade)).isEqualTo(FormatLevel.PREVIOUS);
+        assertThat(callDuringAHandshake(upgrade::finalizeUpgrade)).isEqualTo(FormatLevel.SIX);
         assertThat(upgrade.level()).isEqualTo(FormatLevel.LATEST);
     }
 
@@ -86,7 +86,7 @@ class UpgradeTest {
         assertThat(upgrade.releases()).containsEntry("old", OLD).containsEntry("node0", UpgradeSpi.Release.CURRENT);
         assertThatThrownBy(upgrade::finalizeUpgrade)
                 .hasMessage(
-                        "Cannot finalize the upgrade: node 'old' runs version 1.3.0, which supports at most format level 5");
+                        "Cannot finalize the upgrade: node 'old' runs version 0.9, which supports at most format level 6");
         assertThat(cluster.catalog().levels().excludesOlderBrokers()).isFalse();
     }
 
@@ -103,7 +103,7 @@ class UpgradeTest {
         cluster.catalog().levels().afterExclusion(this::addOldNode);
 
         assertThatThrownBy(upgrade::finalizeUpgrade).hasMessageContainingAll("Finalizing has begun", "node 'old'");
-        assertThat(upgrade.level()).isEqualTo(FormatLevel.PREVIOUS);
+        assertThat(upgrade.level()).isEqualTo(FormatLevel.SIX);
 
         cluster.node(2).stop();
         soon().until(() -> upgrade.level() == FormatLevel.LATEST);
@@ -116,21 +116,21 @@ class UpgradeTest {
         Node old = cluster.add("old", "old", OLD);
 
         soon().untilAsserted(() -> assertThat(old.broker().health())
-                .anyMatch(check -> !check.up()
-                        && check.detail().contains("has been finalized, but node 'old' runs version 1.3.0")));
+                .anyMatch(check ->
+                        !check.up() && check.detail().contains("has been finalized, but node 'old' runs version 0.9")));
         assertThat(upgrade.releases()).containsOnlyKeys("node0", "node1");
     }
 
     @Test
     void theCommitterRefusesARowOfTheNewLevelAndGoesOn() {
-        @SinceLevel(6)
+        @SinceLevel(7)
         record NewRow() {}
         VpnCore core =
                 Objects.requireNonNull(EngineInternals.core(cluster.node(0).engine(), Broker.DEFAULT_VPN));
         ConfigurationPlan plan = new ConfigurationPlan(List.of(), writes -> writes.insert(new NewRow()), () -> {});
 
         assertThatThrownBy(() -> core.configure(state -> plan).await().orThrow())
-                .hasMessageContainingAll("NewRow needs format level 6", "reprise upgrade finalize");
+                .hasMessageContainingAll("NewRow needs format level 7", "reprise upgrade finalize");
         core.configure(state -> ConfigurationPlan.NOTHING).await().orThrow();
     }
 

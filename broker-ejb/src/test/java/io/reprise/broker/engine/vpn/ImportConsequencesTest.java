@@ -14,7 +14,6 @@ import io.reprise.broker.model.definition.ImportOptions;
 import io.reprise.broker.model.definition.ImportPlan;
 import io.reprise.broker.model.definition.OnConflict;
 import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -216,7 +215,7 @@ class ImportConsequencesTest {
 
     @Test
     void anotherNodeMergesAndCounts() {
-        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.PREVIOUS, 2)) {
+        try (InMemoryCluster cluster = InMemoryCluster.start(2)) {
             BrokerSpi other =
                     cluster.node(cluster.node(0).owns("default") ? 1 : 0).broker();
             assertThat(run(other.definitions(), "'maxMsgHistoryUsage':1", OnConflict.MERGE, false)

@@ -19,19 +19,18 @@ public enum FormatLevel {
     FOUR,
     /** Release 1.3: schemas V28 and V29. */
     FIVE,
-    /** Releases 1.4 and 1.5: schema V30 and later. */
-    SIX;
+    /** Releases 1.4 to 1.6: schema V30. */
+    SIX,
+    /** Release 2.0: schema V31 and later. */
+    SEVEN;
 
     /** The level of a format that declares none. */
     public static final FormatLevel OLDEST = ONE;
 
     /** The lowest level at which this release runs. The formats of lower ones are only read. */
-    public static final FormatLevel PREVIOUS = FIVE;
+    public static final FormatLevel MINIMUM = SEVEN;
 
-    /** The release whose own level is {@link #PREVIOUS}. */
-    public static final String PREVIOUS_RELEASE = "1.3";
-
-    public static final FormatLevel LATEST = SIX;
+    public static final FormatLevel LATEST = SEVEN;
 
     private static final ClassValue<List<FormatLevel>> OF_CONSTANTS = new ClassValue<>() {
         @Override

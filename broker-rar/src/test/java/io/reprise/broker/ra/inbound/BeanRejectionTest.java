@@ -8,7 +8,6 @@ import io.reprise.broker.engine.fixture.ScriptedBean;
 import io.reprise.broker.engine.fixture.SettableClock;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageState;
@@ -44,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** An ordered queue with delays of a minute, and a bean that pauses after two failures. Messages that start with {@code bad} fail. */
 class BeanRejectionTest {
     private final SettableClock clock = new SettableClock();
-    private final InMemoryBroker engine = InMemoryBroker.startAt(FormatLevel.PREVIOUS, clock, settings -> settings);
+    private final InMemoryBroker engine = InMemoryBroker.start(clock, settings -> settings);
 
     @RegisterExtension
     private final ObservedBroker broker = new ObservedBroker(engine);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.OverLink;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.EndpointCondition;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
@@ -36,12 +35,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The bean's node does not own the VPN. {@code OvertakenCommitIT} has the real transaction log and database. */
 @OverLink
 class CommitWaitTest {
-    private final InMemoryBroker engine = InMemoryBroker.startAt(FormatLevel.PREVIOUS);
+    private final InMemoryBroker engine = InMemoryBroker.start();
 
     @RegisterExtension
     private final ObservedBroker broker = new ObservedBroker(engine);
@@ -54,12 +52,8 @@ class CommitWaitTest {
     private MessageListener bean = message -> {};
     private boolean interruptsNextCommit;
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void oneSessionWaitsForItsCommitAndSaysSo(boolean finalized) throws Exception {
-        if (finalized) {
-            engine.finalizeUpgrade();
-        }
+    @Test
+    void oneSessionWaitsForItsCommitAndSaysSo() throws Exception {
         interruptsNextCommit = true;
 
         deploy(1);
@@ -82,7 +76,6 @@ class CommitWaitTest {
 
     @Test
     void severalSessionsDoNotWaitWithoutAGroup() throws Exception {
-        engine.finalizeUpgrade();
         interruptsNextCommit = true;
 
         deploy(2);

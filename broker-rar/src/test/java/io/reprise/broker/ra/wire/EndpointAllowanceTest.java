@@ -8,7 +8,6 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.vpn.Broker;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Every new MQTT session, temporary destination and durable subscription of a listener is checked against its user's allowance. */
 class EndpointAllowanceTest {
-    private final InMemoryBroker engine = InMemoryBroker.startAt(FormatLevel.PREVIOUS);
+    private final InMemoryBroker engine = InMemoryBroker.start();
     private final WireContext context = new WireContext(
             engine.broker(),
             WireSettings.read(Map.of("reprise.wire.maxEndpointsPerUser", 2)),

@@ -14,7 +14,6 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
@@ -30,8 +29,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The retries of one response are marked in one commit [LOG.md L24]. */
 @Timeout(60)
@@ -40,8 +37,8 @@ class JointMarkTest {
     private static final Duration NEVER = Duration.ofDays(1);
 
     @AutoClose
-    private final InMemoryBroker engine = InMemoryBroker.startAt(
-            FormatLevel.PREVIOUS, InstantSource.system(), settings -> settings.withMarkAges(NEVER, NEVER));
+    private final InMemoryBroker engine =
+            InMemoryBroker.start(InstantSource.system(), settings -> settings.withMarkAges(NEVER, NEVER));
 
     private final HttpConsumers consumers = new HttpConsumers(
             new WebSettings(10, 10, 10, MESSAGES, 10, AllowedTargets.NONE),
@@ -60,12 +57,8 @@ class JointMarkTest {
                         consumer.settle(message, Outcome.FAIL).await().orThrow());
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void oneCommitMarksAllAndACrashCountsEach(boolean finalized) {
-        if (finalized) {
-            engine.finalizeUpgrade();
-        }
+    @Test
+    void oneCommitMarksAllAndACrashCountsEach() {
         AtomicInteger commits = new AtomicInteger();
         engine.store("default")
                 .onAppend(entry -> commits.addAndGet(
@@ -82,7 +75,6 @@ class JointMarkTest {
 
     @Test
     void aRefusedCommitFailsTheReceiveAndCountsNothing() {
-        engine.finalizeUpgrade();
         engine.flush("default");
         HttpConsumer consumer = open();
         engine.store("default").refuseNextAppend("disk full");

@@ -2,7 +2,6 @@ package io.reprise.broker.it.cluster;
 
 import io.reprise.broker.it.manual.PageShell;
 import io.reprise.broker.it.release.Release;
-import io.reprise.broker.model.format.FormatLevel;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -15,9 +14,9 @@ public final class PreviousRelease {
         return build(workFolder, Release.last());
     }
 
-    /** Returns the EAR of the release whose own format level is {@code FormatLevel.PREVIOUS}. */
+    /** Returns the EAR of the release whose own format level is {@code FormatLevel.FIVE}. */
     public static Path earOfPreviousLevel(Path workFolder) throws InterruptedException {
-        return build(workFolder, Release.named(FormatLevel.PREVIOUS_RELEASE + ".0"));
+        return build(workFolder, Release.named("1.3.0"));
     }
 
     private static Path build(Path workFolder, Release release) throws InterruptedException {

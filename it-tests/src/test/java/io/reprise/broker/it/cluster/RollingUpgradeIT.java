@@ -17,7 +17,6 @@ import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.SuiteUsers;
 import io.reprise.broker.it.suite.TestSchema;
 import io.reprise.broker.model.documentation.CampaignPage;
-import io.reprise.broker.model.format.FormatLevel;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -119,7 +118,7 @@ class RollingUpgradeIT {
 
         CampaignPage.report(
                 "Rolling upgrade",
-                "Two nodes of release " + FormatLevel.PREVIOUS_RELEASE + ", with one kill",
+                "Two nodes of release 1.3, with one kill",
                 format(
                         "%,d sends were confirmed: 0 lost, 0 twice, 0 out of order.",
                         cluster.ledger.confirmed().size()));

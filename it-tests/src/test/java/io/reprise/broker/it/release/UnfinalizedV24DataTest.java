@@ -15,6 +15,6 @@ class UnfinalizedV24DataTest extends SchemaV24Checks {
 
     @BeforeAll
     static void openTheDump() throws IOException {
-        open(Baseline.DATABASE.lines(Release.named("1.1.0").folder()), UpgradePolicy.HOLD, FormatLevel.PREVIOUS);
+        open(Baseline.DATABASE.lines(Release.named("1.1.0").folder()), UpgradePolicy.HOLD, FormatLevel.FIVE);
     }
 }

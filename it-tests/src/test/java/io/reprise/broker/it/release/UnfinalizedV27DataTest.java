@@ -15,6 +15,6 @@ class UnfinalizedV27DataTest extends SchemaV27Checks {
 
     @BeforeAll
     static void openTheDump() throws IOException {
-        open(Baseline.DATABASE.lines(Release.named("1.2.0").folder()), UpgradePolicy.HOLD, FormatLevel.PREVIOUS);
+        open(Baseline.DATABASE.lines(Release.named("1.2.0").folder()), UpgradePolicy.HOLD, FormatLevel.FIVE);
     }
 }

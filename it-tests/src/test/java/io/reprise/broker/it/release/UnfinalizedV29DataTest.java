@@ -15,6 +15,6 @@ class UnfinalizedV29DataTest extends SchemaV29DataTest {
 
     @BeforeAll
     static void openTheDump() throws IOException {
-        open(Baseline.DATABASE.lines(Release.named("1.3.0").folder()), UpgradePolicy.HOLD, FormatLevel.PREVIOUS);
+        open(Baseline.DATABASE.lines(Release.named("1.3.0").folder()), UpgradePolicy.HOLD, FormatLevel.FIVE);
     }
 }

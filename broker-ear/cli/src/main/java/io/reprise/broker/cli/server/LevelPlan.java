@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 /** The part of an upgrade's plan that concerns format levels at which this release does not run (docs/upgrading.md). */
 record LevelPlan(ServerTarget target, ServerState state, Administrator administrator) {
     private static final String STEP = "Upgrade";
-    private static final int LEVEL = FormatLevel.PREVIOUS.number();
-    private static final String RELEASE = FormatLevel.PREVIOUS_RELEASE;
+    private static final int LEVEL = FormatLevel.FIVE.number();
+    private static final String RELEASE = "1.3";
     private static final String FINALIZE = "finalize the upgrade to " + RELEASE + " (format level " + LEVEL + ")";
     private static final String WAY_BACK = ". After that, only a backup leads back to a release before " + RELEASE;
     private static final Pattern MINOR_RELEASE = Pattern.compile("\\d+\\.\\d+");

@@ -32,7 +32,7 @@ public final class ValueCodec<T> {
 
     /** For a type that is the same at all levels. */
     ValueCodec(BiConsumer<WireWriter, T> writer, Function<WireReader, T> reader) {
-        this((out, value, any) -> writer.accept(out, value), reader, FormatLevel.PREVIOUS);
+        this((out, value, any) -> writer.accept(out, value), reader, FormatLevel.MINIMUM);
     }
 
     private ValueCodec(Writer<T> writer, Function<WireReader, T> reader, FormatLevel level) {
@@ -42,7 +42,7 @@ public final class ValueCodec<T> {
     }
 
     static <T> ValueCodec<T> byLevel(Writer<T> writer, Function<WireReader, T> reader) {
-        return new ValueCodec<>(writer, reader, FormatLevel.PREVIOUS);
+        return new ValueCodec<>(writer, reader, FormatLevel.MINIMUM);
     }
 
     /** Returns a codec that writes the given level. A value that needs a higher one is refused as by {@link FormatLevel#require}. */

@@ -18,9 +18,9 @@ class CodecLevelTest {
 
     enum Reason {
         KNOWN,
-        @SinceLevel(value = 6, fallback = "KNOWN")
+        @SinceLevel(value = 7, fallback = "KNOWN")
         REFINED,
-        @SinceLevel(6)
+        @SinceLevel(7)
         ADDED
     }
 
@@ -29,18 +29,18 @@ class CodecLevelTest {
     record Request(
             Reason reason,
             Map<Reason, Long> counts,
-            @SinceLevel(6) String target,
-            @SinceLevel(value = 6, optional = true) long hint) {}
+            @SinceLevel(7) String target,
+            @SinceLevel(value = 7, optional = true) long hint) {}
 
     sealed interface Call {
-        @SinceLevel(6)
+        @SinceLevel(7)
         record Added() implements Call {}
     }
 
     private static final ValueCodec<List<OldRequest>> OLD =
             ValueCodec.of(OldRequest.class).list();
     private static final ValueCodec<List<Request>> NEW =
-            ValueCodec.of(Request.class).list();
+            ValueCodec.of(Request.class).list().at(FormatLevel.SIX);
 
     @Test
     void theOldLevelHasExactlyTheOldBytes() {
@@ -56,9 +56,9 @@ class CodecLevelTest {
         assertThatThrownBy(() -> NEW.encode(List.of(new Request(Reason.KNOWN, Map.of(), "other", 0))))
                 .hasMessageContainingAll("'target' of a Request", "reprise upgrade finalize");
         assertThatThrownBy(() -> NEW.encode(List.of(new Request(Reason.ADDED, Map.of(), "", 0))))
-                .hasMessageContaining("Reason ADDED needs format level 6");
-        assertThatThrownBy(() -> ValueCodec.of(Call.class).encode(new Call.Added()))
-                .hasMessageContaining("Added needs format level 6");
+                .hasMessageContaining("Reason ADDED needs format level 7");
+        assertThatThrownBy(() -> ValueCodec.of(Call.class).at(FormatLevel.SIX).encode(new Call.Added()))
+                .hasMessageContaining("Added needs format level 7");
     }
 
     @Test

@@ -54,7 +54,7 @@ class LinksTest {
 
     private enum FrameType {
         RELEASED,
-        @SinceLevel(6)
+        @SinceLevel(7)
         ADDED
     }
 
@@ -91,7 +91,7 @@ class LinksTest {
         ClusterEngine withoutVpns = (ClusterEngine) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {ClusterEngine.class},
-                (proxy, method, arguments) -> method.getName().equals("formatLevel") ? FormatLevel.PREVIOUS : null);
+                (proxy, method, arguments) -> method.getName().equals("formatLevel") ? FormatLevel.SIX : null);
         InMemoryNetwork.Port port = network.port(node);
         Links links = new Links(
                 port, withoutVpns, workers, new MemoryBudget(0, task -> {}), vpn -> List.of(new Service()), () -> {});
@@ -258,7 +258,7 @@ class LinksTest {
 
         assertThatThrownBy(() -> link.send(ServiceId.SEND, added)).hasMessageContaining("reprise upgrade finalize");
         assertThatThrownBy(() -> link.call(ServiceId.SEND, added))
-                .hasMessageContaining("FrameType ADDED needs format level 6");
+                .hasMessageContaining("FrameType ADDED needs format level 7");
 
         CompletableFuture<WireReader> answer =
                 link.request(ServiceId.SEND, new byte[] {(byte) FrameType.RELEASED.ordinal()});

@@ -6,7 +6,6 @@ import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.OverLink;
 import io.reprise.broker.engine.fixture.SettableClock;
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
@@ -19,8 +18,7 @@ import org.junit.jupiter.api.Test;
 class LinkedIdlePositionTest {
     @Test
     void idlePositionCrossesTheLink() {
-        try (InMemoryBroker broker =
-                InMemoryBroker.startAt(FormatLevel.PREVIOUS, new SettableClock(), settings -> settings)) {
+        try (InMemoryBroker broker = InMemoryBroker.start(new SettableClock(), settings -> settings)) {
             LiveSubscription quiet = broker.vpn()
                     .live()
                     .subscribe(LiveRequest.of(TestVpn.filters("quiet"), new LiveStart.Nothing(), "c"), () -> {});
@@ -28,8 +26,6 @@ class LinkedIdlePositionTest {
 
             publishElsewhereAndWait(broker);
             soon().until(() -> quiet.poll() == null && quiet.idlePosition().orElse(0) == 1);
-
-            broker.finalizeUpgrade();
             publishElsewhereAndWait(broker);
             soon().until(() -> quiet.poll() == null && quiet.idlePosition().orElse(0) == 2);
         }

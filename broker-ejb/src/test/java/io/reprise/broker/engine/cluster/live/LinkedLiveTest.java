@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
@@ -42,8 +41,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests live subscribers (topic subscribers without a queue) on a node that does not own the VPN. */
 class LinkedLiveTest {
@@ -84,11 +81,9 @@ class LinkedLiveTest {
     }
 
     /** The protocols share a frame among the subscribers that get the same object. A garbage collection may discard it. */
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void subscribersOnOneNodeGetTheSameMessageObject(boolean finalized) throws InterruptedException {
-        try (InMemoryCluster nodes =
-                InMemoryCluster.startAt(finalized ? FormatLevel.LATEST : FormatLevel.PREVIOUS, 2)) {
+    @Test
+    void subscribersOnOneNodeGetTheSameMessageObject() throws InterruptedException {
+        try (InMemoryCluster nodes = InMemoryCluster.start(2)) {
             LiveSubjects linked = nodes.node(1).vpn().live();
             List<LiveTap> taps = Stream.generate(() -> linked.openTap("c", ready::release))
                     .limit(50)

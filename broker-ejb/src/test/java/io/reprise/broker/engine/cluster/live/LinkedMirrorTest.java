@@ -9,7 +9,6 @@ import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.TableClient;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.build.BuildInfo;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.live.MirrorRequest;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -25,9 +24,9 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests a mirror on a node that does not own the VPN, before the upgrade is finalized. */
+/** Tests a mirror on a node that does not own the VPN. */
 class LinkedMirrorTest {
-    private final InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.PREVIOUS, 2);
+    private final InMemoryCluster cluster = InMemoryCluster.start(2);
     private final MessageVpn vpn = cluster.node(1).vpn();
     private final Map<String, String> prices = new HashMap<>();
 

@@ -11,7 +11,6 @@ import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.Recoveries;
 import io.reprise.broker.model.replay.RecoveryOptions;
@@ -155,8 +154,8 @@ class ApplicationAccessTest extends RecoveryFixture {
     }
 
     @Test
-    void theRuleHoldsAcrossNodesBeforeFinalizing() {
-        try (InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.PREVIOUS, 2)) {
+    void theRuleHoldsAcrossNodes() {
+        try (InMemoryCluster cluster = InMemoryCluster.start(2)) {
             cluster.handOver(VPN, cluster.node(0));
             cluster.node(0)
                     .administration()

@@ -8,7 +8,6 @@ import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Permission;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.transfer.ArtemisDrain;
@@ -48,7 +47,7 @@ class UnrecordedSubscriberTest {
     private static final String NAME = "shop.audit";
     private static final String[] UNKNOWN = {"is not known", "connect to Reprise once more"};
 
-    private final InMemoryBroker broker = InMemoryBroker.startAt(FormatLevel.PREVIOUS);
+    private final InMemoryBroker broker = InMemoryBroker.start();
 
     @RegisterExtension
     private final ObservedBroker observed = new ObservedBroker(broker);

@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.store.XaServerTable;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestEngine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class UnknownCommitsTest {
-    private final InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.PREVIOUS, 2);
+    private final InMemoryCluster cluster = InMemoryCluster.start(2);
 
     @RegisterExtension
     final HttpServer server = new HttpServer(new TestEngine(cluster, 1));

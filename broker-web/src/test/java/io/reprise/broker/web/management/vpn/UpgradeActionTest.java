@@ -15,27 +15,27 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class UpgradeActionTest {
 
-    private final InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.PREVIOUS, 1);
+    private final InMemoryCluster cluster = InMemoryCluster.startAt(FormatLevel.SIX, 1);
 
     @RegisterExtension
     final HttpServer server = new HttpServer(new TestEngine(cluster, 0));
 
     @Test
     void showsEachNodesVersionAndFinalizesOnceTheOlderNodeHasLeft() {
-        InMemoryCluster.Node old = cluster.add("old", "old", new UpgradeSpi.Release(new BuildInfo("0.9", "abcd"), 5));
+        InMemoryCluster.Node old = cluster.add("old", "old", new UpgradeSpi.Release(new BuildInfo("0.9", "abcd"), 6));
         cluster.awaitReady();
 
         assertThat(nodes("version")).containsExactly(BuildInfo.current().version(), "0.9");
-        assertThat(nodes("maxFormatLevel")).containsExactly("6", "5");
-        assertThat(nodes("formatLevel")).containsOnly("5");
+        assertThat(nodes("maxFormatLevel")).containsExactly("7", "6");
+        assertThat(nodes("formatLevel")).containsOnly("6");
         assertThat(finalizeAs("admin").text()).contains("node 'old' runs version 0.9");
 
         old.stop();
         cluster.awaitReady();
 
         assertThat(finalizeAs("operator").status()).isEqualTo(403);
-        assertThat(finalizeAs("admin").text()).contains("{\"previousFormatLevel\":5,\"formatLevel\":6}");
-        assertThat(nodes("formatLevel")).containsExactly("6");
+        assertThat(finalizeAs("admin").text()).contains("{\"previousFormatLevel\":6,\"formatLevel\":7}");
+        assertThat(nodes("formatLevel")).containsExactly("7");
     }
 
     private TestResponse finalizeAs(String user) {
