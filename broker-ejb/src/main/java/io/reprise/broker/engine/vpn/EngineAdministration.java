@@ -39,7 +39,6 @@ import io.reprise.broker.model.live.SnapshotView;
 import io.reprise.broker.model.management.ClientView;
 import io.reprise.broker.model.management.FlowView;
 import io.reprise.broker.model.management.LogDamage;
-import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.management.RetryDefaults;
 import io.reprise.broker.model.management.RouteView;
 import io.reprise.broker.model.management.Transactions;
@@ -49,7 +48,6 @@ import io.reprise.broker.model.management.VpnTraffic;
 import io.reprise.broker.model.management.VpnView;
 import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.model.session.SessionRecords;
-import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.ReadStart;
 import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.spi.declaration.Declarations;
@@ -61,7 +59,6 @@ import io.reprise.broker.model.spi.management.TrafficSample;
 import io.reprise.broker.model.spi.transfer.Transfers;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.Replay;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,15 +66,15 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** Administers one VPN. Thread-safe: reads use concurrent maps, changes use the VPN's commit thread [LOG.md L6]. */
-final class EngineAdministration implements AdministrationSpi {
-    private final CallScope scope;
+final class EngineAdministration extends SingletonAdministration {
+
     private final VpnSupervisor supervisor;
     private final FeatureHost features;
     private final Function<String, VpnView> storedVpn;
 
     /** Uses {@code storedVpn} to read the VPN from the database while this server does not serve it. */
     EngineAdministration(VpnSupervisor supervisor, Function<String, VpnView> storedVpn, FeatureHost features) {
-        this.scope = features.scope(Caller.management(supervisor.vpn()), supervisor);
+        super(features.scope(Caller.management(supervisor.vpn()), supervisor));
         this.supervisor = supervisor;
         this.features = features;
         this.storedVpn = storedVpn;
@@ -211,10 +208,9 @@ final class EngineAdministration implements AdministrationSpi {
     /** Returns empty if the VPN has no replay log, or this server does not currently serve it. */
     Optional<ReplayLogMetrics> replayLogMetrics() {
         try {
-            ReplayLogAdministration logs = scope.host().instance(Replay.class).logs(scope.caller());
-            return logs.replayLogView()
+            return replayLogView()
                     .map(view -> new ReplayLogMetrics(
-                            logs.replayLog().status(), view.settings().maxSpoolBytes(), LogReaches.of(core())));
+                            replayLog().status(), view.settings().maxSpoolBytes(), LogReaches.of(core())));
         } catch (BrokerException unavailable) {
             return Optional.empty();
         }

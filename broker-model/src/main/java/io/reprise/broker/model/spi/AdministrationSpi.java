@@ -13,11 +13,14 @@ import io.reprise.broker.model.history.MessageHistoryPage;
 import io.reprise.broker.model.history.MessageHistoryQuery;
 import io.reprise.broker.model.live.SnapshotView;
 import io.reprise.broker.model.management.ClientView;
+import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.FlowView;
 import io.reprise.broker.model.management.LogDamage;
+import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.management.RouteView;
 import io.reprise.broker.model.management.Transactions;
 import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.management.VpnStatistics;
 import io.reprise.broker.model.management.VpnTraffic;
@@ -38,8 +41,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Administers a VPN, except for what Routing, Replay and Redelivery offer. Thread-safe. For contracts, see {@link VpnAdministration}. */
-public interface AdministrationSpi {
+/** Administers a VPN. Thread-safe. For contracts, see {@link VpnAdministration}. */
+public interface AdministrationSpi extends VpnEndpoints, ReplayLogAdministration {
+    @Forwarded(HANDLE)
+    EndpointMessages messages(EndpointKind kind, String name);
+
     @Forwarded(STATUS)
     VpnView vpn();
 
