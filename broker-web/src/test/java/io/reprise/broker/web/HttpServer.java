@@ -1,7 +1,7 @@
 package io.reprise.broker.web;
 
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.RedeliverySpi;
 import io.reprise.broker.model.vpn.VpnName;
@@ -143,7 +143,7 @@ public final class HttpServer implements BeforeEachCallback, AfterEachCallback {
     }
 
     /** Returns the administration of the default VPN. */
-    public VpnAdministration vpn() {
+    public AdministrationSpi vpn() {
         return engine.vpn();
     }
 

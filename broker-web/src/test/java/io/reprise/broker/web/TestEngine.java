@@ -4,17 +4,16 @@ import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.TestTime;
 import io.reprise.broker.model.access.ClientIdentity;
-import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.management.EndpointMessages;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicFilter;
@@ -101,14 +100,9 @@ public final class TestEngine implements AutoCloseable {
         return broker;
     }
 
-    /** Returns the broker as an application sees it. */
-    public Broker api() {
-        return new BrokerAdapter(broker);
-    }
-
     /** The default VPN. */
-    public VpnAdministration vpn() {
-        return api().administration(Broker.DEFAULT_VPN);
+    public AdministrationSpi vpn() {
+        return broker.administration(Broker.DEFAULT_VPN);
     }
 
     public Instant now() {

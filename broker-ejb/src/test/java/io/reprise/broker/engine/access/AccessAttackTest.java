@@ -4,6 +4,7 @@ import static io.reprise.broker.engine.fixture.Acl.assertDenied;
 import static io.reprise.broker.engine.fixture.Acl.bind;
 import static io.reprise.broker.engine.fixture.Acl.publish;
 import static io.reprise.broker.engine.fixture.Acl.queueOwnedBy;
+import static io.reprise.broker.engine.fixture.Consumers.endReason;
 import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,6 +13,7 @@ import io.reprise.broker.engine.feature.AccessRevoker;
 import io.reprise.broker.engine.fixture.Acl;
 import io.reprise.broker.engine.fixture.DefinitionTexts;
 import io.reprise.broker.engine.fixture.ScriptedStore;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.object.ObjectDirectory;
 import io.reprise.broker.engine.store.AppendResult;
 import io.reprise.broker.engine.vpn.TestVpn;
@@ -19,7 +21,6 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.access.DefaultAction;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Browse;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -40,8 +41,8 @@ import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.topic.TopicFilter;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.time.Duration;
 import java.util.AbstractList;
 import java.util.Arrays;
@@ -141,7 +142,7 @@ class AccessAttackTest {
         broker.createQueue("q", queueOwnedBy("alice", Permission.NO_ACCESS));
         acl.change("default", DefaultAction.DISALLOW, DefaultAction.DISALLOW);
         ClientIdentity root = new ClientIdentity("root", "::1", true);
-        MessageVpn admin = broker.connect(root);
+        TestClient admin = broker.connect(root);
 
         assertThat(publish(admin, "#P2P/QUE/q")).isInstanceOf(CommitOutcome.Stored.class);
         bind(admin, "q").close();
@@ -162,8 +163,8 @@ class AccessAttackTest {
 
         assertDenied(() -> bind(acl.as("server"), reply));
         assertDenied(() -> acl.as("server").browse(EndpointKind.QUEUE, reply, ""));
-        assertDenied(() -> acl.as("server").requirePermission(EndpointKind.QUEUE, reply, Permission.CONSUME));
-        try (Flow own = bind(acl.as("requester"), reply)) {
+        assertDenied(() -> acl.as("server").vpn().requirePermission(EndpointKind.QUEUE, reply, Permission.CONSUME));
+        try (ConsumerFlow own = bind(acl.as("requester"), reply)) {
             assertThat(TestVpn.text(TestVpn.next(own.openSession()))).isEqualTo("x");
         }
     }
@@ -189,7 +190,7 @@ class AccessAttackTest {
     @Test
     void modifyTopicPermissionCannotChangeOwnerOrPermission() {
         broker.createQueue("q", queueOwnedBy("alice", Permission.MODIFY_TOPIC));
-        MessageVpn bob = acl.as("bob");
+        TestClient bob = acl.as("bob");
         EndpointSettings current = queue("q").settings();
 
         assertDenied(() -> bob.endpoints()
@@ -238,7 +239,7 @@ class AccessAttackTest {
     void changingTheClientNameDoesNotChangePermissions() {
         acl.createUser("u", DefaultAction.DISALLOW, DefaultAction.DISALLOW);
 
-        assertRejected(publish(acl.as("u").named("another"), "a"), ErrorCode.ACCESS_DENIED);
+        assertRejected(publish(acl.as("u").vpn().named("another"), "a"), ErrorCode.ACCESS_DENIED);
     }
 
     @Test
@@ -247,6 +248,7 @@ class AccessAttackTest {
 
         assertRejected(
                 acl.as("u")
+                        .vpn()
                         .prepare(
                                 new BranchId(7, new byte[] {1}, new byte[] {2}),
                                 WorkUnit.publishing(TestVpn.message("a", "x"))),
@@ -279,12 +281,12 @@ class AccessAttackTest {
                 Prefetch.INHERIT,
                 RedeliveryOverride.NONE,
                 List.of(topic));
-        Flow flow = acl.as("u").bind(request);
+        ConsumerFlow flow = acl.as("u").bind(request);
 
         acl.addException(ObjectKind.SUBSCRIBE_TOPIC_EXCEPTION, "u", "a/secret");
         broker.backgroundTasks.runAll();
 
-        assertThat(flow.endReason()).contains("'u'", "a/>");
+        assertThat(endReason(flow)).contains("'u'", "a/>");
         assertDenied(() -> acl.as("u").bind(request));
         assertDenied(() -> acl.as("u").bind(new BindRequest(EndpointKind.TOPIC_ENDPOINT, "s", "client")));
     }
@@ -309,7 +311,7 @@ class AccessAttackTest {
     @Test
     void flowCannotOpenASessionOrReplayAfterPermissionIsRevoked() {
         broker.createQueue("q", queueOwnedBy("alice", Permission.CONSUME));
-        Flow flow = bind(acl.as("bob"), "q");
+        ConsumerFlow flow = bind(acl.as("bob"), "q");
 
         broker.administration.changeEndpoint(EndpointKind.QUEUE, "q", queueOwnedBy("alice", Permission.READ_ONLY), -1);
 
@@ -321,7 +323,7 @@ class AccessAttackTest {
     @Test
     void bindIsRejectedIfPermissionIsRevokedBeforeItCompletes() {
         broker.createQueue("q", queueOwnedBy("alice", Permission.CONSUME));
-        MessageVpn bob = acl.as("bob");
+        TestClient bob = acl.as("bob");
         AtomicBoolean revoked = new AtomicBoolean();
         List<TopicFilter> topics = new AbstractList<>() {
             @Override
@@ -350,16 +352,16 @@ class AccessAttackTest {
         broker.createQueue("q", TestVpn.queue(), "a");
         acl.createUser("u", DefaultAction.ALLOW, DefaultAction.ALLOW);
         acl.createUser("v", DefaultAction.ALLOW, DefaultAction.ALLOW);
-        MessageVpn u = acl.as("u");
-        MessageVpn v = acl.as("v");
+        TestClient u = acl.as("u");
+        TestClient v = acl.as("v");
         ScriptedStore.Gate gate = broker.holdCommitter();
         Future<?> change = broker.inBackground(() -> {
             acl.change("u", DefaultAction.DISALLOW, DefaultAction.ALLOW);
             return null;
         });
         broker.awaitQueuedOperations(1);
-        PendingOutcome deniedPublish = u.submit(WorkUnit.publishing(TestVpn.message("a", "x")));
-        PendingOutcome allowedPublish = v.submit(WorkUnit.publishing(TestVpn.message("a", "y")));
+        PendingOutcome deniedPublish = u.vpn().submit(WorkUnit.publishing(TestVpn.message("a", "x")));
+        PendingOutcome allowedPublish = v.vpn().submit(WorkUnit.publishing(TestVpn.message("a", "y")));
 
         gate.open();
 
@@ -372,12 +374,12 @@ class AccessAttackTest {
     @Test
     void queuedPublishIsRejectedIfTheVpnIsDisabledFirst() throws Exception {
         broker.createQueue("q", TestVpn.queue(), "a");
-        MessageVpn u = acl.as("u");
+        TestClient u = acl.as("u");
         ScriptedStore.Gate gate = broker.holdCommitter();
         Future<?> change = broker.inBackground(() -> broker.administration.changeVpn(
                 broker.administration.vpn().settings().with(VpnAttributes.ENABLED, false), -1));
         broker.awaitQueuedOperations(1);
-        PendingOutcome deniedPublish = u.submit(WorkUnit.publishing(TestVpn.message("a", "x")));
+        PendingOutcome deniedPublish = u.vpn().submit(WorkUnit.publishing(TestVpn.message("a", "x")));
 
         gate.open();
 
@@ -423,12 +425,12 @@ class AccessAttackTest {
     @Test
     void consumerAccessIsStillRevokedAfterTheVpnRecovers() {
         broker.createQueue("q", queueOwnedBy("alice", Permission.CONSUME));
-        MessageVpn bob = acl.as("bob");
+        TestClient bob = acl.as("bob");
         broker.script.interceptNextAppend(
                 (entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
         publish(broker.vpn, "#P2P/QUE/q");
         broker.awaitServing();
-        Flow flow = bind(bob, "q");
+        ConsumerFlow flow = bind(bob, "q");
         flow.openSession();
 
         broker.administration.changeEndpoint(EndpointKind.QUEUE, "q", queueOwnedBy("alice", Permission.NO_ACCESS), -1);
@@ -436,7 +438,7 @@ class AccessAttackTest {
         // After recovery, the background tasks start shortly after the VPN begins to serve.
         Awaitility.await().untilAsserted(() -> {
             broker.backgroundTasks.runAll();
-            assertThat(flow.endReason()).contains("'bob'");
+            assertThat(endReason(flow)).contains("'bob'");
         });
     }
 
@@ -479,7 +481,7 @@ class AccessAttackTest {
     void importReplacesAccessRulesAtomically() throws Exception {
         acl.createUser("u", DefaultAction.ALLOW, DefaultAction.ALLOW);
         acl.addException(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "u", "secret");
-        MessageVpn u = acl.as("u");
+        TestClient u = acl.as("u");
         AtomicBoolean done = new AtomicBoolean();
         Future<Boolean> refusedAlways = broker.inBackground(() -> {
             boolean always = true;
@@ -506,9 +508,9 @@ class AccessAttackTest {
         assertThat(refusedAlways.get(SOON_SECONDS, TimeUnit.SECONDS)).isTrue();
     }
 
-    private static boolean isRefused(MessageVpn vpn) {
+    private static boolean isRefused(TestClient client) {
         try {
-            vpn.requirePublish(TestVpn.message("secret", "x"));
+            client.vpn().requirePublish(TestVpn.message("secret", "x"));
             return false;
         } catch (BrokerException denied) {
             return true;

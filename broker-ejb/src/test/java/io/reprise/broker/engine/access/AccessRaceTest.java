@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.access;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,8 +10,6 @@ import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.access.DefaultAction;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
@@ -19,6 +18,8 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,10 +78,10 @@ class AccessRaceTest {
         }
 
         broker.backgroundTasks.runAll();
-        DeliverySession drainSession = broker.consume("q");
-        for (Delivery next = drainSession.receive(TestVpn.NOW);
+        ConsumerSession drainSession = broker.consume("q");
+        for (Delivery next = receive(drainSession, TestVpn.NOW);
                 next != null;
-                next = drainSession.receive(TestVpn.NOW)) {
+                next = receive(drainSession, TestVpn.NOW)) {
             settle(next);
         }
         assertThat(received).isEqualTo(stored);
@@ -147,7 +148,7 @@ class AccessRaceTest {
     private void publishOnce() {
         String text = String.valueOf(sent.incrementAndGet());
         int before = changesCompleted.get();
-        CommitOutcome outcome = acl.as("u").commit(WorkUnit.publishing(TestVpn.message("t", text)));
+        CommitOutcome outcome = acl.as("u").vpn().commit(WorkUnit.publishing(TestVpn.message("t", text)));
         if (outcome instanceof CommitOutcome.Stored) {
             stored.add(text);
             checkOutcome(before, true, "publishing");
@@ -159,11 +160,11 @@ class AccessRaceTest {
 
     private void consumeOnce() {
         int before = changesCompleted.get();
-        try (Flow flow = acl.as("bob").bind(new BindRequest(EndpointKind.QUEUE, "q", "c"));
-                DeliverySession session = flow.openSession()) {
+        try (ConsumerFlow flow = acl.as("bob").bind(new BindRequest(EndpointKind.QUEUE, "q", "c"));
+                ConsumerSession session = flow.openSession()) {
             checkOutcome(before, true, "binding");
             for (int i = 0; i < 20; i++) {
-                Delivery next = session.receive(TestVpn.NOW);
+                Delivery next = receive(session, TestVpn.NOW);
                 if (next != null) {
                     settle(next);
                 }

@@ -4,16 +4,17 @@ import static io.reprise.broker.engine.fixture.Acl.assertDenied;
 import static io.reprise.broker.engine.fixture.Acl.bind;
 import static io.reprise.broker.engine.fixture.Acl.publish;
 import static io.reprise.broker.engine.fixture.Acl.queueOwnedBy;
+import static io.reprise.broker.engine.fixture.Consumers.endReason;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.Acl;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.access.AclProfileAttributes;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.access.ClientUsernameAttributes;
 import io.reprise.broker.model.access.DefaultAction;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
@@ -29,9 +30,9 @@ import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.settings.AttributeValues;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -45,11 +46,11 @@ class AccessTest {
         broker.close();
     }
 
-    private MessageVpn as(String username) {
+    private TestClient as(String username) {
         return as(username, "10.1.2.3");
     }
 
-    private MessageVpn as(String username, String address) {
+    private TestClient as(String username, String address) {
         ClientIdentity client = new ClientIdentity(username, address, false);
         return broker.connect(client);
     }
@@ -80,7 +81,7 @@ class AccessTest {
     @Test
     void applicationsWithoutCredentialsMayPublishAndConsumeEverywhere() {
         broker.createQueue("q", TestVpn.queue(), "a/>");
-        MessageVpn anonymous = as(ClientIdentity.DEFAULT_USERNAME);
+        TestClient anonymous = as(ClientIdentity.DEFAULT_USERNAME);
 
         assertThat(publish(anonymous, "a/b")).isInstanceOf(CommitOutcome.Stored.class);
         assertThat(publish(anonymous, "#P2P/QUE/q")).isInstanceOf(CommitOutcome.Stored.class);
@@ -111,7 +112,7 @@ class AccessTest {
         WorkUnit both =
                 new WorkUnit().publish(TestVpn.message("open/a", "x")).publish(TestVpn.message("secret/a", "x"));
 
-        assertRejected(as("u").commit(both), "secret/a");
+        assertRejected(as("u").vpn().commit(both), "secret/a");
         assertThat(broker.spooled("q")).isZero();
     }
 
@@ -137,12 +138,13 @@ class AccessTest {
                         List.of(TopicFilter.of("orders/secret/x"))));
         assertThat(broker.administration.endpoint(EndpointKind.TOPIC_ENDPOINT, "mine"))
                 .isEmpty();
-        assertDenied(() -> as("u").live().snapshot(TopicName.of("orders/us/1")));
-        assertThat(as("u").live().snapshot(TopicName.of("orders/eu/1"))).isEmpty();
+        assertDenied(() -> as("u").vpn().live().snapshot(TopicName.of("orders/us/1")));
+        assertThat(as("u").vpn().live().snapshot(TopicName.of("orders/eu/1"))).isEmpty();
     }
 
-    private static LiveSubscription subscribe(MessageVpn vpn, String filter) {
-        return vpn.live()
+    private static LiveSubscription subscribe(TestClient vpn, String filter) {
+        return vpn.vpn()
+                .live()
                 .subscribe(
                         LiveRequest.of(
                                 List.of(TopicFilter.ofDirectSubscriber(filter)), new LiveStart.Nothing(), "client"),
@@ -157,8 +159,8 @@ class AccessTest {
                 .deliveryMode(DeliveryMode.DIRECT)
                 .build();
 
-        assertDenied(() -> as("u").live().publish(direct));
-        assertDenied(() -> as("u").live().deleteSnapshot(TopicName.of("a/b")));
+        assertDenied(() -> as("u").vpn().live().publish(direct));
+        assertDenied(() -> as("u").vpn().live().deleteSnapshot(TopicName.of("a/b")));
     }
 
     @Test
@@ -193,7 +195,7 @@ class AccessTest {
 
     @Test
     void defaultUserKeepsItsEndpointsAfterBeingRestricted() {
-        MessageVpn anonymous = as(ClientIdentity.DEFAULT_USERNAME);
+        TestClient anonymous = as(ClientIdentity.DEFAULT_USERNAME);
         anonymous.endpoints().createEndpoint(EndpointKind.QUEUE, "made", TestVpn.queue(), List.of());
         broker.administration
                 .objects()
@@ -210,7 +212,7 @@ class AccessTest {
     void administratorCanRestrictTheDefaultUser() {
         broker.createQueue("q", queueOwnedBy("alice", Permission.NO_ACCESS));
         ObjectName name = ObjectName.of(ObjectKind.CLIENT_USERNAME, ClientIdentity.DEFAULT_USERNAME);
-        MessageVpn anonymous = as(ClientIdentity.DEFAULT_USERNAME);
+        TestClient anonymous = as(ClientIdentity.DEFAULT_USERNAME);
         bind(anonymous, "q").close();
 
         broker.administration.objects().change(name, Acl.withProfile("default"), -1);
@@ -222,7 +224,7 @@ class AccessTest {
     @Test
     void disabledUserIsDeniedEveryOperation() {
         createUser("u", "default");
-        MessageVpn client = as("u");
+        TestClient client = as("u");
         ObjectName name = ObjectName.of(ObjectKind.CLIENT_USERNAME, "u");
 
         broker.administration
@@ -242,10 +244,10 @@ class AccessTest {
     @Test
     void disabledVpnRejectsAllClientsAndKeepsItsMessages() {
         broker.createQueue("q", TestVpn.queue(), "a");
-        MessageVpn anonymous = as(ClientIdentity.DEFAULT_USERNAME);
-        MessageVpn admin = broker.connect(new ClientIdentity("root", "::1", true));
+        TestClient anonymous = as(ClientIdentity.DEFAULT_USERNAME);
+        TestClient admin = broker.connect(new ClientIdentity("root", "::1", true));
         publish(anonymous, "a");
-        Flow flow = bind(anonymous, "q");
+        ConsumerFlow flow = bind(anonymous, "q");
         LiveSubscription subscription = subscribe(admin, "a");
 
         enable(false);
@@ -256,7 +258,7 @@ class AccessTest {
                         CommitOutcome.Rejected.class,
                         rejected -> assertThat(rejected.code()).isEqualTo(ErrorCode.VPN_DOWN));
         assertThatThrownBy(() -> bind(anonymous, "q")).hasMessageContaining("'default' is disabled");
-        assertThat(flow.endReason()).contains("disabled");
+        assertThat(endReason(flow)).contains("disabled");
         while (!subscription.isEnded()) {
             subscription.poll();
         }
@@ -312,7 +314,7 @@ class AccessTest {
     void publishToATemporaryQueueIsAllowedRegardlessOfTheAcl() {
         createProfile("none", DefaultAction.DISALLOW, DefaultAction.DISALLOW);
         createUser("server", "none");
-        String reply = broker.vpn.createTemporary(new TemporaryRequest.Queue()).name();
+        String reply = broker.createTemporary(new TemporaryRequest.Queue()).name();
 
         assertThat(publish(as("server"), "#P2P/QUE/" + reply)).isInstanceOf(CommitOutcome.Stored.class);
         assertDenied(() -> subscribe(as("server"), TopicName.ofTemporary("x").text() + "*"));
@@ -321,14 +323,14 @@ class AccessTest {
     @Test
     void flowEndsWhenConsumePermissionIsRevoked() {
         broker.createQueue("q", queueOwnedBy("alice", Permission.CONSUME));
-        Flow flow = bind(as("bob"), "q");
-        Flow own = bind(as("alice"), "q");
+        ConsumerFlow flow = bind(as("bob"), "q");
+        ConsumerFlow own = bind(as("alice"), "q");
 
         broker.administration.changeEndpoint(EndpointKind.QUEUE, "q", queueOwnedBy("alice", Permission.READ_ONLY), -1);
         broker.backgroundTasks.runAll();
 
-        assertThat(flow.endReason()).contains("'bob'", "permission read-only");
-        assertThat(own.endReason()).isEmpty();
+        assertThat(endReason(flow)).contains("'bob'", "permission read-only");
+        assertThat(endReason(own)).isEmpty();
     }
 
     @Test

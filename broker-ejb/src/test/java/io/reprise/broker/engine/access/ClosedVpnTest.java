@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.Acl;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.endpoint.Permission;
@@ -13,9 +14,10 @@ import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.access.RemoteClients;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +32,7 @@ class ClosedVpnTest {
     @ValueSource(ints = {0, 1})
     void admitsOnlyKnownClientsOnEveryNode(int node) {
         try (InMemoryCluster cluster = InMemoryCluster.start(2)) {
-            Broker api = cluster.node(node).api();
+            BrokerSpi api = cluster.node(node).broker();
             List<ClientIdentity> strangers = List.of(
                     ClientIdentity.inServer("ann"),
                     new ClientIdentity("Till", ADDRESS, false, true, List.of()),
@@ -38,7 +40,7 @@ class ClosedVpnTest {
                     RemoteClients.authenticated(ClientIdentity.DEFAULT, ADDRESS),
                     RemoteClients.anonymous("default", ADDRESS),
                     RemoteClients.anonymous("guest", ADDRESS));
-            List<MessageVpn> connectedBefore = strangers.stream()
+            List<VpnSpi> connectedBefore = strangers.stream()
                     .map(client -> api.vpn(Broker.DEFAULT_VPN, client))
                     .toList();
             assertThat(connectedBefore).noneMatch(ClosedVpnTest::isDenied);
@@ -64,11 +66,11 @@ class ClosedVpnTest {
             broker.createQueue("orders", Acl.queueOwnedBy("till", Permission.CONSUME));
             broker.administration.objects().create(TILL, Acl.withProfile("default"));
             broker.administration.changeVpn(CLOSED, -1);
-            MessageVpn till = new Acl(broker).as("till");
+            TestClient till = new Acl(broker).as("till");
 
             broker.administration.objects().delete(TILL, -1);
 
-            assertThat(isDenied(till)).isTrue();
+            assertThat(isDenied(till.vpn())).isTrue();
             Acl.assertDenied(() -> Acl.bind(till, "orders"));
         }
     }
@@ -77,10 +79,10 @@ class ClosedVpnTest {
     void remoteUserNamedDefaultHasNoRightsOfTheServersApplications() {
         try (TestVpn broker = TestVpn.start()) {
             broker.createQueue("own", Acl.queueOwnedBy("default", Permission.NO_ACCESS));
-            MessageVpn user = broker.connect(RemoteClients.authenticated(ClientIdentity.DEFAULT, ADDRESS));
+            TestClient user = broker.connect(RemoteClients.authenticated(ClientIdentity.DEFAULT, ADDRESS));
 
             Acl.assertDenied(() -> Acl.bind(user, "own"));
-            assertThat(isDenied(user)).isFalse();
+            assertThat(isDenied(user.vpn())).isFalse();
 
             broker.administration
                     .objects()
@@ -88,11 +90,11 @@ class ClosedVpnTest {
                             ObjectName.of(ObjectKind.CLIENT_USERNAME, "default"),
                             ObjectKind.CLIENT_USERNAME.attributes().defaults(),
                             -1);
-            assertThat(isDenied(user)).isTrue();
+            assertThat(isDenied(user.vpn())).isTrue();
         }
     }
 
-    private static boolean isDenied(MessageVpn vpn) {
+    private static boolean isDenied(VpnSpi vpn) {
         return Acl.publish(vpn, "a") instanceof CommitOutcome.Rejected rejected
                 && rejected.code() == ErrorCode.ACCESS_DENIED;
     }

@@ -4,19 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.fixture.Acl;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.access.DefaultAction;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.object.DivertAttributes;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -67,14 +67,14 @@ class DivertedMessageAccessTest {
         broker.publish("open/y", "open").orThrow();
     }
 
-    private DeliverySession consume(String user, String name) {
+    private ConsumerSession consume(String user, String name) {
         return acl.as(user).bind(new BindRequest(KIND, name, user)).openSession();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"durable", "temporary", "shared"})
     void aSubscriptionDiscardsWhatNoneOfItsUsersMayRead(String kind) {
-        MessageVpn bob = acl.as("bob");
+        TestClient bob = acl.as("bob");
         String name = switch (kind) {
             case "durable" -> subscribeDurably("bob");
             case "temporary" ->
@@ -109,7 +109,7 @@ class DivertedMessageAccessTest {
 
     @Test
     void theMessageGoesToTheMemberWhoMayReadIt() {
-        DeliverySession alice = consume("alice", subscribeDurably("bob"));
+        ConsumerSession alice = consume("alice", subscribeDurably("bob"));
         publishBoth();
 
         assertThat(broker.drain(consume("bob", "s"))).containsExactly("open");
@@ -129,7 +129,7 @@ class DivertedMessageAccessTest {
 
     @Test
     void losingTheRightToTheFilterEndsTheConsumerAndKeepsTheBacklog() {
-        DeliverySession bob = consume("bob", subscribeDurably("bob"));
+        ConsumerSession bob = consume("bob", subscribeDurably("bob"));
         broker.publish("open/y", "open").orThrow();
 
         // With this default action, the exception forbids its topics.

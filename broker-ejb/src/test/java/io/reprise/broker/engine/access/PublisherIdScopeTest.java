@@ -8,7 +8,7 @@ import io.reprise.broker.engine.fixture.Acl;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.VpnSpi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,8 +29,8 @@ class PublisherIdScopeTest {
         broker.close();
     }
 
-    private MessageVpn as(String username) {
-        return new Acl(broker).as(username);
+    private VpnSpi as(String username) {
+        return new Acl(broker).as(username).vpn();
     }
 
     /** Returns the number of stored messages, which is 0 for a duplicate. */
@@ -38,7 +38,7 @@ class PublisherIdScopeTest {
         return outcome.orThrow().messages();
     }
 
-    private static long publish(MessageVpn vpn, String publisher, long sequence) {
+    private static long publish(VpnSpi vpn, String publisher, long sequence) {
         return stored(vpn.commit(WorkUnit.publishing(message(publisher, sequence))));
     }
 
@@ -78,7 +78,7 @@ class PublisherIdScopeTest {
 
     @Test
     void messageKeepsItsSendersScopeWhenAnotherUserCommitsIt() {
-        MessageVpn alice = as("alice");
+        VpnSpi alice = as("alice");
         WorkUnit unit = new WorkUnit().publish(alice.requirePublish(message("sensor", 1)));
         assertThat(stored(broker.vpn.commit(unit))).isOne();
 

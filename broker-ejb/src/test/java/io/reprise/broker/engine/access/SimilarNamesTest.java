@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.Acl;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -17,13 +18,14 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.LockSpi;
 import io.reprise.broker.model.spi.QueueChange;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -57,11 +59,11 @@ class SimilarNamesTest {
                 "a=\"|A=\""
             })
     void rulesApplyToAnotherSpellingOnlyIfTheRealmAcceptsSpellings(String configured, String typed) {
-        MessageVpn connectedBefore = broker.connect(inexact(typed));
+        VpnSpi connectedBefore = broker.connect(inexact(typed)).vpn();
         acl.createUser(configured, DISALLOW, ALLOW);
 
         assertThat(mayPublish(connectedBefore, "a")).isFalse();
-        assertThat(mayPublish(acl.as(typed), "a")).isTrue();
+        assertThat(mayPublish(acl.as(typed).vpn(), "a")).isTrue();
 
         broker.administration.objects().delete(ObjectName.of(ObjectKind.CLIENT_USERNAME, configured), -1);
         assertThat(mayPublish(connectedBefore, "a")).isTrue();
@@ -72,9 +74,9 @@ class SimilarNamesTest {
         acl.createUser("rene", ALLOW, ALLOW);
         acl.change("default", DISALLOW, DISALLOW);
         broker.createQueue("own", Acl.queueOwnedBy("rene", Permission.NO_ACCESS));
-        MessageVpn other = broker.connect(inexact("rené", "rene"));
+        TestClient other = broker.connect(inexact("rené", "rene"));
 
-        assertThat(mayPublish(other, "a")).isFalse();
+        assertThat(mayPublish(other.vpn(), "a")).isFalse();
         Acl.assertDenied(() -> Acl.bind(other, "own"));
     }
 
@@ -83,25 +85,28 @@ class SimilarNamesTest {
         acl.createUser("rene", DISALLOW, ALLOW);
         acl.createUser("rené", ALLOW, ALLOW);
 
-        assertThat(mayPublish(broker.connect(inexact("rené")), "a")).isTrue();
-        assertThat(mayPublish(broker.connect(inexact("RENÉ")), "a")).isFalse();
+        assertThat(mayPublish(broker.connect(inexact("rené")).vpn(), "a")).isTrue();
+        assertThat(mayPublish(broker.connect(inexact("RENÉ")).vpn(), "a")).isFalse();
     }
 
     @Test
     void deniedTopicWithTheUsersNameStaysDenied() {
         acl.addException(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "default", "approve/$client-username");
 
-        assertThat(mayPublish(broker.connect(inexact("Till")), "approve/till")).isFalse();
-        assertThat(mayPublish(broker.connect(inexact("Till")), "approve/ann")).isTrue();
-        assertThat(mayPublish(broker.connect(inexact("checkout", "till")), "approve/till"))
+        assertThat(mayPublish(broker.connect(inexact("Till")).vpn(), "approve/till"))
+                .isFalse();
+        assertThat(mayPublish(broker.connect(inexact("Till")).vpn(), "approve/ann"))
+                .isTrue();
+        assertThat(mayPublish(broker.connect(inexact("checkout", "till")).vpn(), "approve/till"))
                 .isFalse();
     }
 
     @Test
     void rulesOfAnAliasApplyToOpenConnectionsOnEveryNode() {
         try (InMemoryCluster cluster = InMemoryCluster.start(2)) {
-            List<MessageVpn> connections = Stream.of(0, 1)
-                    .map(node -> cluster.node(node).api().vpn(Broker.DEFAULT_VPN, inexact("checkout", "desk", "Till")))
+            List<VpnSpi> connections = Stream.of(0, 1)
+                    .map(node ->
+                            cluster.node(node).broker().vpn(Broker.DEFAULT_VPN, inexact("checkout", "desk", "Till")))
                     .toList();
             assertThat(connections).allMatch(vpn -> mayPublish(vpn, "a"));
 
@@ -117,7 +122,7 @@ class SimilarNamesTest {
             restrictTill(cluster);
 
             for (int node = 0; node < 2; node++) {
-                Broker api = cluster.node(node).api();
+                BrokerSpi api = cluster.node(node).broker();
                 assertThat(mayPublish(api.vpn(Broker.DEFAULT_VPN, inexact("Till", "checkout")), "a"))
                         .isFalse();
                 assertThat(mayPublish(api.vpn(Broker.DEFAULT_VPN, ClientIdentity.inServer("Till")), "a"))
@@ -136,7 +141,7 @@ class SimilarNamesTest {
                     .build();
 
             Acl.assertDenied(() -> cluster.node(1)
-                    .api()
+                    .broker()
                     .vpn(Broker.DEFAULT_VPN, inexact("Till"))
                     .live()
                     .publish(direct));
@@ -185,10 +190,10 @@ class SimilarNamesTest {
         acl.createUser("bob", DISALLOW, ALLOW);
         acl.addException(ObjectKind.PUBLISH_TOPIC_EXCEPTION, "default", "approve/$client-username");
 
-        assertThat(mayPublish(broker.connect(exact("store", "bob")), "a")).isFalse();
-        assertThat(mayPublish(broker.connect(exact("yard", "Bob")), "approve/bob"))
+        assertThat(mayPublish(broker.connect(exact("store", "bob")).vpn(), "a")).isFalse();
+        assertThat(mayPublish(broker.connect(exact("yard", "Bob")).vpn(), "approve/bob"))
                 .isTrue();
-        assertThat(mayPublish(broker.connect(exact("yard", "Bob")), "approve/Bob"))
+        assertThat(mayPublish(broker.connect(exact("yard", "Bob")).vpn(), "approve/Bob"))
                 .isFalse();
     }
 
@@ -206,7 +211,7 @@ class SimilarNamesTest {
         return new ClientIdentity(name, ClientIdentity.IN_SERVER, false, true, List.of(aliases));
     }
 
-    private static boolean mayPublish(MessageVpn vpn, String topic) {
+    private static boolean mayPublish(VpnSpi vpn, String topic) {
         return !(Acl.publish(vpn, topic) instanceof CommitOutcome.Rejected rejected
                 && rejected.code() == ErrorCode.ACCESS_DENIED);
     }

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.access;
 
 import static io.reprise.broker.engine.fixture.Acl.assertDenied;
+import static io.reprise.broker.engine.fixture.Consumers.endReason;
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static io.reprise.broker.model.endpoint.EndpointKind.TOPIC_ENDPOINT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,13 +11,13 @@ import static org.awaitility.Awaitility.await;
 import io.reprise.broker.engine.fixture.Acl;
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.ReplayLogs;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.access.DefaultAction;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.DurableSubscription;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
@@ -29,7 +30,6 @@ import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.LiveTap;
 import io.reprise.broker.model.management.EndpointMessages;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
@@ -39,11 +39,13 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -56,17 +58,17 @@ public class SubscribeRightTest {
     private static final ObjectName PROFILE = ObjectName.of(ObjectKind.ACL_PROFILE, "default");
 
     private final InMemoryBroker engine = InMemoryBroker.start();
-    private final Broker broker = engine.api();
+    private final BrokerSpi broker = engine.broker();
     private final Caller caller = Caller.client(Broker.DEFAULT_VPN, ClientIdentity.inServer("bob"));
-    private final MessageVpn bob = as("bob");
+    private final TestClient bob = as("bob");
 
     @AfterEach
     void stop() {
         engine.close();
     }
 
-    private MessageVpn as(String username) {
-        return broker.vpn(Broker.DEFAULT_VPN, ClientIdentity.inServer(username));
+    private TestClient as(String username) {
+        return TestClient.of(broker, Caller.client(Broker.DEFAULT_VPN, ClientIdentity.inServer(username)));
     }
 
     private void denyAllTopics() {
@@ -75,8 +77,8 @@ public class SubscribeRightTest {
                 .change(PROFILE, Acl.rules(DefaultAction.DISALLOW, DefaultAction.DISALLOW), -1);
     }
 
-    private static LiveSubscription subscribe(MessageVpn vpn, TopicFilter filter, LiveStart start) {
-        return vpn.live().subscribe(LiveRequest.of(List.of(filter), start, "test"), () -> {});
+    private static LiveSubscription subscribe(TestClient client, TopicFilter filter, LiveStart start) {
+        return client.vpn().live().subscribe(LiveRequest.of(List.of(filter), start, "test"), () -> {});
     }
 
     private void assertNoPathSubscribes(String text) {
@@ -94,8 +96,8 @@ public class SubscribeRightTest {
         assertDenied(() -> subscribe(bob, filter, new LiveStart.Nothing()));
         assertDenied(() -> subscribe(bob, filter, new LiveStart.History(1)));
         assertDenied(() -> subscribe(bob, filter, new LiveStart.AfterMessage(0)));
-        assertDenied(() -> bob.live().snapshot(TopicName.of(text)));
-        try (LiveTap tap = bob.live().openTap("test", () -> {})) {
+        assertDenied(() -> bob.vpn().live().snapshot(TopicName.of(text)));
+        try (LiveTap tap = bob.vpn().live().openTap("test", () -> {})) {
             assertDenied(() -> tap.change(filters, List.of(), List.of()));
             assertDenied(() -> tap.change(List.of(), filters, List.of()));
             assertDenied(() -> tap.change(List.of(), List.of(), filters));
@@ -126,7 +128,7 @@ public class SubscribeRightTest {
         bob.endpoints().createEndpoint(TOPIC_ENDPOINT, "s", TestVpn.topicEndpoint(), List.of(topic));
         engine.vpn().commit(WorkUnit.publishing(TestVpn.message("a/1", "x"))).orThrow();
         BindRequest request = new BindRequest(TOPIC_ENDPOINT, "s", "test");
-        Flow bound = bob.bind(request);
+        ConsumerFlow bound = bob.bind(request);
         bound.openSession();
         Browse browser = bob.browse(TOPIC_ENDPOINT, "s", "");
 
@@ -146,7 +148,7 @@ public class SubscribeRightTest {
                         "s"));
         assertDenied(() -> broker.replay().preview(caller, TOPIC_ENDPOINT, "s", WHOLE_LOG));
         assertDenied(() -> broker.routing().endpoints(caller).removeSubscription(TOPIC_ENDPOINT, "s", topic));
-        await().until(() -> bound.endReason().contains("a/>"));
+        await().until(() -> endReason(bound).contains("a/>"));
         broker.routing().unsubscribe(caller, "s");
         assertThat(bob.endpoints().endpoint(TOPIC_ENDPOINT, "s")).isEmpty();
     }
@@ -155,7 +157,7 @@ public class SubscribeRightTest {
     void changingTheTopicOfADurableSubscriptionNeedsTheDeletePermission() {
         EndpointSettings settings = EndpointSettings.clientCreated(TOPIC_ENDPOINT)
                 .with(Map.of("owner", "alice", "permission", "modify-topic"));
-        VpnAdministration administration = engine.administration();
+        AdministrationSpi administration = engine.administration();
         administration.createEndpoint(TOPIC_ENDPOINT, "s", settings, List.of(TopicFilter.of("news")));
         Acl.publish(bob, "news").orThrow();
         DurableSubscription changed =
@@ -196,7 +198,8 @@ public class SubscribeRightTest {
                 .isInstanceOfSatisfying(
                         CommitOutcome.Rejected.class,
                         rejected -> assertThat(rejected.code()).isEqualTo(ErrorCode.NOT_FOUND));
-        assertThatThrownBy(() -> bob.live()
+        assertThatThrownBy(() -> bob.vpn()
+                        .live()
                         .publish(Message.to(TopicName.of(topic))
                                 .deliveryMode(DeliveryMode.DIRECT)
                                 .build()))

@@ -96,8 +96,7 @@ class RetryDefaultsTest {
     void aSubscriptionGetsThem(String topic) {
         declare(Map.of());
 
-        try (var subscription =
-                broker.vpn().createTemporary(new TemporaryRequest.Subscription(TopicFilter.of(topic), ""))) {
+        try (var subscription = broker.createTemporary(new TemporaryRequest.Subscription(TopicFilter.of(topic), ""))) {
             assertThat(settings(subscription.kind(), subscription.name())).containsAllEntriesOf(PRODUCTION);
         }
     }

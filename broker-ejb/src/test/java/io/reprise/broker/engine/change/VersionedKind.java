@@ -10,11 +10,11 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.ReplayLogView;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.object.ObjectView;
 import io.reprise.broker.model.settings.AttributeValues;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,29 +45,29 @@ enum VersionedKind {
 
     /** The administration calls for one kind. */
     private interface Calls {
-        void create(VpnAdministration vpn);
+        void create(AdministrationSpi vpn);
 
-        Optional<Long> version(VpnAdministration vpn);
+        Optional<Long> version(AdministrationSpi vpn);
 
-        void change(VpnAdministration vpn, int value, long expectedVersion);
+        void change(AdministrationSpi vpn, int value, long expectedVersion);
 
-        void delete(VpnAdministration vpn, long expectedVersion);
+        void delete(AdministrationSpi vpn, long expectedVersion);
     }
 
-    void create(VpnAdministration vpn) {
+    void create(AdministrationSpi vpn) {
         calls.create(vpn);
     }
 
     /** Returns the object's version, or empty if it does not exist. */
-    Optional<Long> version(VpnAdministration vpn) {
+    Optional<Long> version(AdministrationSpi vpn) {
         return calls.version(vpn);
     }
 
-    void change(VpnAdministration vpn, int value, long expectedVersion) {
+    void change(AdministrationSpi vpn, int value, long expectedVersion) {
         calls.change(vpn, value, expectedVersion);
     }
 
-    void delete(VpnAdministration vpn, long expectedVersion) {
+    void delete(AdministrationSpi vpn, long expectedVersion) {
         calls.delete(vpn, expectedVersion);
     }
 
@@ -77,46 +77,46 @@ enum VersionedKind {
 
     private record EndpointCalls(EndpointKind kind, EndpointSettings settings) implements Calls {
         @Override
-        public void create(VpnAdministration vpn) {
+        public void create(AdministrationSpi vpn) {
             vpn.createEndpoint(kind, NAME, settings, List.of());
         }
 
         @Override
-        public Optional<Long> version(VpnAdministration vpn) {
+        public Optional<Long> version(AdministrationSpi vpn) {
             return vpn.endpoint(kind, NAME).map(EndpointView::version);
         }
 
         @Override
-        public void change(VpnAdministration vpn, int value, long expectedVersion) {
+        public void change(AdministrationSpi vpn, int value, long expectedVersion) {
             vpn.changeEndpoint(
                     kind, NAME, settings.with(EndpointAttributes.MAX_BIND_COUNT, (long) value), expectedVersion);
         }
 
         @Override
-        public void delete(VpnAdministration vpn, long expectedVersion) {
+        public void delete(AdministrationSpi vpn, long expectedVersion) {
             vpn.deleteEndpoint(kind, NAME, expectedVersion);
         }
     }
 
     private record ReplayLogCalls() implements Calls {
         @Override
-        public void create(VpnAdministration vpn) {
+        public void create(AdministrationSpi vpn) {
             vpn.createReplayLog(NAME, ReplayLogSettings.DEFAULTS);
         }
 
         @Override
-        public Optional<Long> version(VpnAdministration vpn) {
+        public Optional<Long> version(AdministrationSpi vpn) {
             return vpn.replayLogView().map(ReplayLogView::version);
         }
 
         @Override
-        public void change(VpnAdministration vpn, int value, long expectedVersion) {
+        public void change(AdministrationSpi vpn, int value, long expectedVersion) {
             ReplayLogSettings settings = ReplayLogSettings.DEFAULTS.with(Map.of("maxSpoolUsage", value));
             vpn.changeReplayLog(NAME, settings, expectedVersion);
         }
 
         @Override
-        public void delete(VpnAdministration vpn, long expectedVersion) {
+        public void delete(AdministrationSpi vpn, long expectedVersion) {
             vpn.deleteReplayLog(NAME, expectedVersion);
         }
     }
@@ -127,22 +127,22 @@ enum VersionedKind {
         }
 
         @Override
-        public void create(VpnAdministration vpn) {
+        public void create(AdministrationSpi vpn) {
             vpn.objects().create(name(), defaults(kind));
         }
 
         @Override
-        public Optional<Long> version(VpnAdministration vpn) {
+        public Optional<Long> version(AdministrationSpi vpn) {
             return vpn.objects().find(name()).map(ObjectView::version);
         }
 
         @Override
-        public void change(VpnAdministration vpn, int value, long expectedVersion) {
+        public void change(AdministrationSpi vpn, int value, long expectedVersion) {
             vpn.objects().change(name(), values.apply(value), expectedVersion);
         }
 
         @Override
-        public void delete(VpnAdministration vpn, long expectedVersion) {
+        public void delete(AdministrationSpi vpn, long expectedVersion) {
             vpn.objects().delete(name(), expectedVersion);
         }
     }

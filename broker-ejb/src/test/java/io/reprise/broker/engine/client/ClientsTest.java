@@ -8,12 +8,11 @@ import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.model.testing.Waits.TOO_LATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -29,9 +28,12 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -44,8 +46,8 @@ import org.junit.jupiter.api.Test;
 /** Tests the per-client statistics and the flow listings that administrators see. */
 class ClientsTest {
     private final TestVpn broker = TestVpn.start(settings -> settings.withPublishTimeout(TOO_LATE));
-    private final MessageVpn shop = broker.connect(new ClientIdentity("alice", ClientIdentity.IN_SERVER, true))
-            .named("shop");
+    private final TestClient alice = broker.connect(new ClientIdentity("alice", ClientIdentity.IN_SERVER, true));
+    private final VpnSpi shop = alice.vpn().named("shop");
 
     @AfterEach
     void close() {
@@ -124,13 +126,13 @@ class ClientsTest {
         for (int i = 0; i < 5; i++) {
             broker.publish("q", "m" + i);
         }
-        Flow active = shop.bind(new BindRequest(EndpointKind.QUEUE, "q", "worker"));
+        ConsumerFlow active = alice.bind(new BindRequest(EndpointKind.QUEUE, "q", "worker"));
         broker.clock.advance(Duration.ofSeconds(7));
-        Flow standby = shop.bind(new BindRequest(EndpointKind.QUEUE, "q", "standby"));
-        DeliverySession session = active.openSession();
+        ConsumerFlow standby = alice.bind(new BindRequest(EndpointKind.QUEUE, "q", "standby"));
+        ConsumerSession session = active.openSession();
         broker.acknowledge(next(session));
         Delivery failed = next(session);
-        session.release(failed);
+        session.apply(failed, DeliveryAction.FAIL);
         broker.awaitCommitter();
         next(session);
 
@@ -163,7 +165,7 @@ class ClientsTest {
     void acknowledgementInAPreparedBranchIsCountedOnceForItsFlow() {
         broker.createQueue("q", "q");
         broker.publish("q", "m");
-        Flow flow = broker.bind("q");
+        ConsumerFlow flow = broker.bind("q");
         Delivery delivery = next(flow.openSession());
         BranchId branch = new BranchId(1, new byte[] {1}, new byte[] {1});
 

@@ -7,15 +7,15 @@ import static io.reprise.broker.engine.cluster.ClusterSteps.text;
 import static io.reprise.broker.engine.cluster.ClusterSteps.texts;
 import static io.reprise.broker.engine.cluster.ClusterSteps.unit;
 import static io.reprise.broker.engine.cluster.ClusterSteps.xid;
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.InMemoryCluster.Node;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
@@ -26,12 +26,14 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.testing.Seeds;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.HealthCheck;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -94,10 +96,13 @@ class ClusterFaultTest {
         clients.forEach(CompletableFuture::join);
         // Restarting the owner discards the requests that a failed node may still have in transit.
         cluster.owner(Broker.DEFAULT_VPN).restart();
-        MessageVpn vpn = cluster.node(0).vpn();
-        vpn.preparedBranches()
-                .forEach(xid ->
-                        (toCommit.contains(xid) ? vpn.commitPrepared(xid) : vpn.rollbackPrepared(xid)).orThrow());
+        TestClient client = cluster.node(0);
+        client.vpn()
+                .preparedBranches()
+                .forEach(xid -> (toCommit.contains(xid)
+                                ? client.vpn().commitPrepared(xid)
+                                : client.vpn().rollbackPrepared(xid))
+                        .orThrow());
 
         List<String> found = Stream.of("q", "out")
                 .flatMap(queue -> texts(cluster, queue).stream())
@@ -139,7 +144,7 @@ class ClusterFaultTest {
     private boolean work(Node node) {
         while (running) {
             try {
-                workUntilUnbound(node.vpn(), node.name());
+                workUntilUnbound(node, node.name());
             } catch (BrokerException e) {
                 assertThat(e.code())
                         .as(e.getMessage())
@@ -154,22 +159,22 @@ class ClusterFaultTest {
         return true;
     }
 
-    private void workUntilUnbound(MessageVpn vpn, String node) {
-        try (Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, "q", node));
-                DeliverySession session = flow.openSession()) {
+    private void workUntilUnbound(TestClient client, String node) {
+        try (ConsumerFlow flow = client.bind(new BindRequest(EndpointKind.QUEUE, "q", node));
+                ConsumerSession session = flow.openSession()) {
             while (running && flow.end().isEmpty()) {
-                send(vpn);
-                Delivery delivery = session.receive(Duration.ofMillis(20));
-                if (delivery != null && !move(vpn, node, delivery)) {
-                    session.release(delivery);
+                send(client);
+                Delivery delivery = receive(session, Duration.ofMillis(20));
+                if (delivery != null && !move(client, node, delivery)) {
+                    session.apply(delivery, DeliveryAction.FAIL);
                 }
             }
         }
     }
 
-    private void send(MessageVpn vpn) {
+    private void send(TestClient client) {
         String text = Long.toString(numbers.incrementAndGet());
-        CommitOutcome outcome = vpn.commit(unit(text));
+        CommitOutcome outcome = client.vpn().commit(unit(text));
         if (outcome instanceof Stored) {
             stored.add(text);
         } else if (outcome instanceof Rejected) {
@@ -177,18 +182,18 @@ class ClusterFaultTest {
         }
     }
 
-    private boolean move(MessageVpn vpn, String node, Delivery delivery) {
+    private boolean move(TestClient client, String node, Delivery delivery) {
         WorkUnit unit = WorkUnit.acknowledging(delivery)
                 .publish(Message.to(TopicName.of("out")).text(text(delivery)).build());
         if (delivery.msgId() % 3 == 0) {
-            return vpn.commit(unit) instanceof Stored;
+            return client.vpn().commit(unit) instanceof Stored;
         }
         Xid xid = xid(node, numbers.incrementAndGet());
-        if (!(vpn.prepare(xid, unit) instanceof Stored)) {
-            return vpn.rollbackPrepared(xid) instanceof Stored;
+        if (!(client.vpn().prepare(xid, unit) instanceof Stored)) {
+            return client.vpn().rollbackPrepared(xid) instanceof Stored;
         }
         toCommit.add(xid);
-        if (vpn.commitPrepared(xid) instanceof Rejected refusal) {
+        if (client.vpn().commitPrepared(xid) instanceof Rejected refusal) {
             assertThat(refusal.code()).isNotEqualTo(ErrorCode.XA_UNKNOWN_BRANCH);
         }
         moved.incrementAndGet();

@@ -9,12 +9,12 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.AlarmCode;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 public final class ClusterSteps {
     private ClusterSteps() {}
 
-    public static void createQueue(VpnAdministration vpn, String name, String topic) {
+    public static void createQueue(AdministrationSpi vpn, String name, String topic) {
         vpn.createEndpoint(
                 EndpointKind.QUEUE,
                 name,
@@ -47,7 +47,7 @@ public final class ClusterSteps {
     }
 
     public static List<String> texts(InMemoryCluster cluster, String queue) {
-        Browse browse = cluster.owner(Broker.DEFAULT_VPN).vpn().browse(EndpointKind.QUEUE, queue, "");
+        Browse browse = cluster.owner(Broker.DEFAULT_VPN).browse(EndpointKind.QUEUE, queue, "");
         List<String> texts = new ArrayList<>();
         for (StoredMessage next = browse.next(); next != null; next = browse.next()) {
             texts.add(text(next));

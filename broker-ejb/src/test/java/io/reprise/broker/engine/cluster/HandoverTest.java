@@ -6,16 +6,16 @@ import static io.reprise.broker.engine.cluster.ClusterSteps.inBackground;
 import static io.reprise.broker.engine.cluster.ClusterSteps.text;
 import static io.reprise.broker.engine.cluster.ClusterSteps.texts;
 import static io.reprise.broker.engine.cluster.ClusterSteps.unit;
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static io.reprise.broker.model.testing.Waits.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -23,8 +23,9 @@ import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.ClusterSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -94,13 +95,13 @@ class HandoverTest {
     }
 
     private static List<String> send(InMemoryCluster.Node node, AtomicBoolean running) {
-        MessageVpn vpn = node.vpn();
+        TestClient client = node;
         List<String> sent = new ArrayList<>();
         while (running.get()) {
             List<PendingOutcome> window = new ArrayList<>();
             for (int i = 0; i < 50; i++) {
                 sent.add(node.name() + " " + sent.size());
-                window.add(vpn.submit(unit(sent.get(sent.size() - 1))));
+                window.add(client.vpn().submit(unit(sent.get(sent.size() - 1))));
             }
             window.forEach(outcome -> outcome.await().orThrow());
         }
@@ -111,23 +112,25 @@ class HandoverTest {
     @ValueSource(ints = {0, 2})
     void aDeliveryInProgressIsSettledFirstAndANewConsumerWaitsForTheSuccessor(int node) {
         createQueue(cluster.node(0).administration(), "q", "t");
-        MessageVpn vpn = cluster.node(node).vpn();
-        vpn.commit(unit("first").publish(unit("second").publishes().get(0))).orThrow();
+        TestClient client = cluster.node(node);
+        client.vpn()
+                .commit(unit("first").publish(unit("second").publishes().get(0)))
+                .orThrow();
         BindRequest request = new BindRequest(EndpointKind.QUEUE, "q", "test");
-        Flow flow = vpn.bind(request);
-        DeliverySession session = flow.openSession();
-        Delivery first = Objects.requireNonNull(session.receive(SOON));
+        ConsumerFlow flow = client.bind(request);
+        ConsumerSession session = flow.openSession();
+        Delivery first = Objects.requireNonNull(receive(session, SOON));
 
         CompletableFuture<ClusterSpi.Move> move =
                 inBackground(() -> handoversAt(1).handOver(VPN, "node1"));
         soon().until(() -> flow.end().isPresent());
-        CompletableFuture<Flow> next = inBackground(() -> vpn.bind(request));
+        CompletableFuture<ConsumerFlow> next = inBackground(() -> client.bind(request));
         assertRefused(
                 () -> handoversAt(0).handOver(VPN, "node2"), ErrorCode.NOT_ALLOWED, "another handover is in progress");
-        vpn.commit(WorkUnit.acknowledging(first)).orThrow();
+        client.vpn().commit(WorkUnit.acknowledging(first)).orThrow();
         move.join();
 
-        Delivery second = Objects.requireNonNull(next.join().openSession().receive(SOON));
+        Delivery second = Objects.requireNonNull(receive(next.join().openSession(), SOON));
         assertThat(text(second)).isEqualTo("second");
         assertThat(second.deliveryCount()).isEqualTo(first.deliveryCount());
     }

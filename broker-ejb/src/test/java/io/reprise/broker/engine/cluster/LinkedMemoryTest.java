@@ -4,19 +4,19 @@ import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.fixture.QuietHandler;
 import io.reprise.broker.engine.fixture.RecordingHandler;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.consumer.DeliveryHandler;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerHandler;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.spi.memory.MemoryUse;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -32,7 +32,7 @@ class LinkedMemoryTest {
 
     private final InMemoryCluster cluster =
             InMemoryCluster.start(2, settings -> settings.withMemoryBytes(BUDGET_BYTES));
-    private final MessageVpn linked = cluster.node(1).vpn();
+    private final TestClient linked = cluster.node(1);
     private final MemoryBudget budget = MemoryBudget.of(cluster.node(1).engine());
 
     @AfterEach
@@ -50,7 +50,8 @@ class LinkedMemoryTest {
                     .createEndpoint(EndpointKind.QUEUE, "q" + i, TestVpn.queue(), TestVpn.filters("t"));
             RecordingHandler handler = new RecordingHandler();
             consumers.add(handler);
-            linked.openRemoteConnection(stalled::add)
+            linked.vpn()
+                    .openRemoteConnection(stalled::add)
                     .attach(linked.bind(new BindRequest(EndpointKind.QUEUE, "q" + i, "test")), handler)
                     .addCredit(10);
         }
@@ -73,7 +74,7 @@ class LinkedMemoryTest {
         cluster.node(0).administration().createEndpoint(EndpointKind.QUEUE, "q", TestVpn.queue(), TestVpn.filters("t"));
         Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
         List<Delivery> received = new ArrayList<>();
-        DeliveryHandler handler = new DeliveryHandler() {
+        ConsumerHandler handler = new QuietHandler() {
             private boolean dropped;
 
             /** Runs after the receiver has found no message, and before it waits for one. */
@@ -89,12 +90,10 @@ class LinkedMemoryTest {
             public void onDelivery(Delivery delivery) {
                 received.add(delivery);
             }
-
-            @Override
-            public void onEnd(FlowEnd end) {}
         };
 
-        linked.openRemoteConnection(tasks::add)
+        linked.vpn()
+                .openRemoteConnection(tasks::add)
                 .attach(linked.bind(new BindRequest(EndpointKind.QUEUE, "q", "test")), handler)
                 .addCredit(10);
 
@@ -128,7 +127,7 @@ class LinkedMemoryTest {
     void aSendCountsAgainstTheMemoryBudgetUntilItIsAnswered() {
         cluster.node(0).port().hold();
 
-        PendingOutcome send = linked.submit(WorkUnit.publishing(TestVpn.message("t", BODY)));
+        PendingOutcome send = linked.vpn().submit(WorkUnit.publishing(TestVpn.message("t", BODY)));
 
         assertThat(budget.usedBytes(MemoryUse.QUEUED)).isGreaterThanOrEqualTo(BODY.length());
         cluster.node(0).heal();

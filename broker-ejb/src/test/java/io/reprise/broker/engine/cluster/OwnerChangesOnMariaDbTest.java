@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.feature.FeatureHost;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.redelivery.RedeliveryService;
 import io.reprise.broker.engine.replay.ReplayService;
 import io.reprise.broker.engine.routing.RoutingService;
@@ -16,7 +17,6 @@ import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.engine.vpn.EngineThreads;
 import io.reprise.broker.it.process.TcpSwitch;
-import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.NodeView;
@@ -26,10 +26,11 @@ import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.ThreadPools;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.HealthCheck;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -52,8 +53,8 @@ class OwnerChangesOnMariaDbTest {
     private final List<Node> nodes = new ArrayList<>();
 
     private record Node(BrokerSpi spi, TcpSwitch database, ThreadPools pools) {
-        Broker broker() {
-            return new BrokerAdapter(spi);
+        BrokerSpi broker() {
+            return spi;
         }
     }
 
@@ -72,7 +73,7 @@ class OwnerChangesOnMariaDbTest {
         Node first = start("first");
         Node second = start("second");
         createQueue(first.broker().administration(VPN), "q", "t");
-        MessageVpn vpn = second.broker().vpn(VPN);
+        VpnSpi vpn = second.broker().vpn(VPN);
         List<String> texts = IntStream.range(0, 100).mapToObj(Integer::toString).toList();
 
         List<PendingOutcome> sends = new ArrayList<>();
@@ -89,7 +90,7 @@ class OwnerChangesOnMariaDbTest {
 
         assertThat(sends).extracting(PendingOutcome::await).allMatch(CommitOutcome.Stored.class::isInstance);
         assertThat(beingWritten.await()).isNotInstanceOf(CommitOutcome.Rejected.class);
-        Browse stored = first.broker().vpn(VPN).browse(EndpointKind.QUEUE, "q", "");
+        Browse stored = TestClient.of(first.broker(), Caller.management(VPN)).browse(EndpointKind.QUEUE, "q", "");
         assertThat(Stream.generate(stored::next).takeWhile(Objects::nonNull).map(ClusterSteps::text))
                 .isEqualTo(texts);
     }

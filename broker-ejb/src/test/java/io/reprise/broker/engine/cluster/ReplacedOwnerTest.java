@@ -13,9 +13,9 @@ import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -72,7 +72,7 @@ class ReplacedOwnerTest {
     }
 
     /** Returns a send that the commit thread has put in the commit that it is building. No later send joins that commit. */
-    private PendingOutcome beginWriting(MessageVpn vpn) {
+    private PendingOutcome beginWriting(VpnSpi vpn) {
         Blocker pause = core.offer(new Blocker());
         pause.reached.join();
         cluster.catalog().store(Broker.DEFAULT_VPN).beginOutage();
@@ -84,7 +84,7 @@ class ReplacedOwnerTest {
         return send;
     }
 
-    private void assertQueuedSendsMove(MessageVpn vpn) {
+    private void assertQueuedSendsMove(VpnSpi vpn) {
         PendingOutcome beingWritten = beginWriting(vpn);
         List<PendingOutcome> queued =
                 QUEUED.stream().map(text -> vpn.submit(unit(text))).toList();

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.commit;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.engine.vpn.TestVpn.SOON;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
@@ -9,7 +10,6 @@ import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.store.AppendResult;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
@@ -17,6 +17,8 @@ import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.CommitOutcome.Unknown;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.Awaitility;
@@ -45,7 +47,7 @@ class L3CommitterTest {
     @Test
     void aRefusedEntryFailsItsOperationsAndLeavesNoTrace() {
         broker.publish("q", "before");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery delivery = next(session);
         ScriptedStore.Gate gate = broker.holdCommitter();
         PendingOutcome publish = broker.vpn.submit(WorkUnit.publishing(message("q", "x")));
@@ -176,15 +178,15 @@ class L3CommitterTest {
     @Test
     void recoveryEndsOldSessionsAndRedeliversToNewOnes() {
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery delivery = next(session);
         broker.script.interceptNextAppend(
                 (entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "given up"));
         broker.publish("q", "lost");
         broker.awaitServing();
 
-        assertThat(session.receive(TestVpn.NOW)).isNull();
-        session.release(delivery);
+        assertThat(receive(session, TestVpn.NOW)).isNull();
+        session.apply(delivery, DeliveryAction.FAIL);
         session.close();
         Delivery again = next(broker.consume("q"));
         assertThat(TestVpn.text(again)).isEqualTo("m");

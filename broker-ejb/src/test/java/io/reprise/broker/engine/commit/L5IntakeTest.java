@@ -11,7 +11,6 @@ import io.reprise.broker.engine.log.Effect.Removed;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
@@ -20,6 +19,8 @@ import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.Publisher;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.QueuedPublisher;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -64,7 +65,7 @@ class L5IntakeTest {
     void fullInputQueueBlocksPublishesButNotAcknowledgements() throws Exception {
         startWith(TOO_LATE, 64);
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery delivery = next(session);
         long from = broker.lastCommitNo() + 2;
         ScriptedStore.Gate gate = broker.holdCommitter();
@@ -105,8 +106,8 @@ class L5IntakeTest {
 
         assertThat(Stream.of("free", "full", "grouped").filter(queue -> {
                     Delivery delivery = broker.publishAndReceive(broker.consume(queue), queue, "m");
-                    return ((Operation) broker.spi()
-                                    .submit(WorkUnit.acknowledging(delivery).unawaited()))
+                    return ((Operation) broker.vpn.submit(
+                                    WorkUnit.acknowledging(delivery).unawaited()))
                             .isDeferrable();
                 }))
                 .containsExactly("free");
@@ -116,7 +117,7 @@ class L5IntakeTest {
     void aPublishThatCouldBlockIsQueuedAndLaterOnesStayBehindIt() {
         broker.createQueue("q", "q");
         Queue<Runnable> tasks = new ArrayDeque<>();
-        Publisher publisher = QueuedPublisher.eager(broker::spi, tasks::add);
+        Publisher publisher = QueuedPublisher.eager(broker::vpn, tasks::add);
 
         publisher.submit(WorkUnit.publishing(message("q", "small"))).await().orThrow();
         publisher.submit(WorkUnit.publishing(message("q", "x".repeat(300_000))));
@@ -133,7 +134,7 @@ class L5IntakeTest {
         startWith(TOO_LATE, 64);
         ScriptedStore.Gate gate = broker.holdCommitter();
 
-        long submitted = Stream.generate(() -> broker.spi().trySubmit(WorkUnit.publishing(message("q", "m"))))
+        long submitted = Stream.generate(() -> broker.vpn.trySubmit(WorkUnit.publishing(message("q", "m"))))
                 .limit(100)
                 .takeWhile(Objects::nonNull)
                 .count();
@@ -218,7 +219,7 @@ class L5IntakeTest {
         broker.createQueue("q", "q");
         CompletableFuture<String> wokenBy = new CompletableFuture<>();
         CompletableFuture<String> settledBy = new CompletableFuture<>();
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         session.whenAvailable(() -> wokenBy.complete(Thread.currentThread().getName()));
         ScriptedStore.Gate gate = broker.script.holdAppends();
 
@@ -283,7 +284,7 @@ class L5IntakeTest {
     void failedDeliveryIsRecordedEvenIfTheInputQueueIsFull() {
         startWith(TOO_LATE, 4);
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery delivery = next(session);
         ScriptedStore.Gate gate = broker.holdCommitter();
         for (int i = 0; i < 4; i++) {
@@ -291,7 +292,7 @@ class L5IntakeTest {
                     .isNotNull();
         }
 
-        session.release(delivery);
+        session.apply(delivery, DeliveryAction.FAIL);
         gate.open();
 
         assertThat(next(session).deliveryCount()).isEqualTo(2);

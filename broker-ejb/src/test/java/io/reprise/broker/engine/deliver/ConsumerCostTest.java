@@ -1,18 +1,19 @@
 package io.reprise.broker.engine.deliver;
 
+import static io.reprise.broker.engine.fixture.Consumers.receiveNow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -62,15 +63,15 @@ class ConsumerCostTest {
         try (TestVpn broker = TestVpn.start()) {
             broker.createQueue("q", TestVpn.queue().with(Map.of("accessType", "non-exclusive")), "q");
             IntStream.range(0, 998).forEach(i -> bind(broker, "tenant = 'idle'"));
-            DeliverySession slow = bind(broker, "tenant = 't0'").openSession();
-            DeliverySession fast = bind(broker, "tenant = 't1'").openSession();
+            ConsumerSession slow = bind(broker, "tenant = 't0'").openSession();
+            ConsumerSession fast = bind(broker, "tenant = 't1'").openSession();
             WorkUnit backlog = new WorkUnit();
             IntStream.range(0, 1_200).forEach(i -> backlog.publish(forTenant(0)));
             broker.vpn.commit(backlog.publish(forTenant(1))).orThrow();
 
             assertThat(broker.drain(fast)).containsExactly("t1");
 
-            assertThat(Stream.generate(slow::receiveNow)
+            assertThat(Stream.generate(() -> receiveNow(slow))
                             .takeWhile(Objects::nonNull)
                             .map(Delivery::msgId))
                     .hasSize(1_200)
@@ -93,7 +94,7 @@ class ConsumerCostTest {
 
     private static long nanosToPollLastOf(TestVpn broker, int moreFlows) {
         IntStream.range(1, moreFlows).forEach(i -> broker.bind("q"));
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         long bestNanos = Long.MAX_VALUE;
         for (int round = 0; round < 100; round++) {
             long startNanos = System.nanoTime();
@@ -112,7 +113,7 @@ class ConsumerCostTest {
             IntStream.range(0, MESSAGES).forEach(i -> broker.publish(forTenant(i % consumers)));
             AtomicInteger reads = new AtomicInteger();
             broker.script.onRead(reads::incrementAndGet);
-            List<DeliverySession> sessions = IntStream.range(0, consumers)
+            List<ConsumerSession> sessions = IntStream.range(0, consumers)
                     .mapToObj(i -> bind(broker, selector.replace("#", "" + i)).openSession())
                     .toList();
             Queue<Integer> woken = new ConcurrentLinkedQueue<>(
@@ -131,7 +132,7 @@ class ConsumerCostTest {
     }
 
     /** Runs the woken consumers until all wait again, and returns how many ran. */
-    private static int serve(TestVpn broker, List<DeliverySession> sessions, Queue<Integer> woken)
+    private static int serve(TestVpn broker, List<ConsumerSession> sessions, Queue<Integer> woken)
             throws InterruptedException {
         int runs = 0;
         for (broker.backgroundTasks.awaitIdle(); !woken.isEmpty(); broker.backgroundTasks.awaitIdle()) {
@@ -174,8 +175,8 @@ class ConsumerCostTest {
 
             List<byte[]> received = new ArrayList<>();
             WorkUnit acknowledgements = new WorkUnit();
-            DeliverySession session = bind(broker, selector).openSession();
-            for (Delivery next = session.receiveNow(); next != null; next = session.receiveNow()) {
+            ConsumerSession session = bind(broker, selector).openSession();
+            for (Delivery next = receiveNow(session); next != null; next = receiveNow(session)) {
                 received.add(next.message().body());
                 acknowledgements.acknowledge(next);
             }
@@ -198,8 +199,8 @@ class ConsumerCostTest {
                 .build();
     }
 
-    private static Flow bind(TestVpn broker, String selector) {
-        return broker.vpn.bind(
+    private static ConsumerFlow bind(TestVpn broker, String selector) {
+        return broker.bind(
                 new BindRequest(EndpointKind.QUEUE, "q", "test", selector, Prefetch.INHERIT, RedeliveryOverride.NONE));
     }
 }

@@ -8,14 +8,14 @@ import io.reprise.broker.engine.fixture.ScalingBroker;
 import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -126,7 +126,7 @@ class CostScalingTest {
         if (backlog) {
             publishToTenants(messages, 100, consumers);
         }
-        List<Flow> flows =
+        List<ConsumerFlow> flows =
                 IntStream.range(0, consumers).mapToObj(this::bindTenant).toList();
 
         Map<Long, Long> before = cpuNanosByThread();
@@ -140,7 +140,7 @@ class CostScalingTest {
         }
         double micros = cpuMicrosSince(before);
 
-        flows.forEach(Flow::close);
+        flows.forEach(ConsumerFlow::close);
         return micros / messages;
     }
 
@@ -151,17 +151,16 @@ class CostScalingTest {
                 i -> toQueue("q", 100).property("tenant", "t" + i % tenants).build());
     }
 
-    private Flow bindTenant(int tenant) {
+    private ConsumerFlow bindTenant(int tenant) {
         String selector = "tenant = 't" + tenant + "'";
         return broker.engine()
-                .vpn
                 .bind(new BindRequest(
                         EndpointKind.QUEUE, "q", "test", selector, Prefetch.INHERIT, RedeliveryOverride.NONE));
     }
 
     /** Acknowledges in batches, so that the commits do not hide the cost of selecting. */
-    private void consume(Flow flow, int messages) {
-        DeliverySession session = flow.openSession();
+    private void consume(ConsumerFlow flow, int messages) {
+        ConsumerSession session = flow.openSession();
         for (int first = 0; first < messages; first += 20) {
             WorkUnit unit = new WorkUnit();
             for (int i = 0; i < 20; i++) {

@@ -1,18 +1,20 @@
 package io.reprise.broker.engine.deliver;
 
+import static io.reprise.broker.engine.fixture.Consumers.takeNow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +56,7 @@ public class DeliveryBatchTest {
                     .text(i + ":")
                     .build());
         }
-        Flow flow = broker.vpn.bind(new BindRequest(
+        ConsumerFlow flow = broker.bind(new BindRequest(
                 EndpointKind.QUEUE,
                 "selected",
                 "test",
@@ -77,8 +79,8 @@ public class DeliveryBatchTest {
 
     @Test
     void anotherSessionRetriesSinglyAndInOrder() {
-        Flow flow = broker.bind("q");
-        try (DeliverySession first = flow.openSession()) {
+        ConsumerFlow flow = broker.bind("q");
+        try (ConsumerSession first = flow.openSession()) {
             batch(first);
             publish("c", "d");
         }
@@ -88,11 +90,11 @@ public class DeliveryBatchTest {
 
     @Test
     void aBatchEndsBeforeAMessageThatMustBeRetriedSingly() {
-        DeliverySession session = broker.consume("q");
-        Delivery earlier = Objects.requireNonNull(session.takeNow());
+        ConsumerSession session = broker.consume("q");
+        Delivery earlier = Objects.requireNonNull(takeNow(session));
         publish("c");
-        batch(session).acknowledgements().forEach(session::release);
-        session.giveBack(earlier);
+        batch(session).acknowledgements().forEach(each -> session.apply(each, DeliveryAction.FAIL));
+        session.apply(earlier, DeliveryAction.RELEASE);
 
         assertThat(commitBatches(broker, session, 3)).containsExactly("a1", "b1", "c1");
     }
@@ -100,11 +102,11 @@ public class DeliveryBatchTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aPreparedBatchIsNotOvertakenInItsPartition(boolean commit) {
-        Flow flow = broker.bind("q");
-        DeliverySession other = flow.openSession();
+        ConsumerFlow flow = broker.bind("q");
+        ConsumerSession other = flow.openSession();
         broker.vpn.prepare(BRANCH, batch(flow.openSession())).orThrow();
         publish("c", "d");
-        assertThat(other.takeNow()).isNull();
+        assertThat(takeNow(other)).isNull();
 
         (commit ? broker.vpn.commitPrepared(BRANCH) : broker.vpn.rollbackPrepared(BRANCH)).orThrow();
 
@@ -123,7 +125,7 @@ public class DeliveryBatchTest {
     }
 
     /** Takes the largest possible batch. */
-    public static WorkUnit batch(DeliverySession session) {
+    public static WorkUnit batch(ConsumerSession session) {
         Delivery first = Objects.requireNonNull(session.take(TestVpn.SOON));
         assertThat(session.beginBatch(first)).isTrue();
         WorkUnit unit = new WorkUnit();
@@ -134,7 +136,7 @@ public class DeliveryBatchTest {
     }
 
     /** Returns each batch's texts and delivery counts. */
-    public static List<String> commitBatches(TestVpn broker, DeliverySession session, int count) {
+    public static List<String> commitBatches(TestVpn broker, ConsumerSession session, int count) {
         List<String> batches = new ArrayList<>();
         while (batches.size() < count) {
             WorkUnit unit = batch(session);

@@ -1,15 +1,15 @@
 package io.reprise.broker.engine.deliver;
 
+import static io.reprise.broker.engine.fixture.Consumers.receiveNow;
 import static io.reprise.broker.engine.vpn.TestVpn.SOON;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
 import static io.reprise.broker.model.testing.Waits.TOO_LATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.Consumers;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.error.BrokerException;
@@ -17,6 +17,9 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,8 +85,8 @@ class DeliveryRaceTest {
         private final Random random;
         private final Map<Long, Consumer> holders;
         private final Map<Long, AtomicInteger> failures;
-        private Flow flow = broker.bind("q");
-        private DeliverySession session = flow.openSession();
+        private ConsumerFlow flow = broker.bind("q");
+        private ConsumerSession session = flow.openSession();
         private final List<Delivery> unsettled = new ArrayList<>();
 
         Consumer(long seed, Map<Long, Consumer> holders, Map<Long, AtomicInteger> failures) {
@@ -114,7 +117,7 @@ class DeliveryRaceTest {
          */
         private @Nullable Delivery receive() {
             try {
-                return random.nextBoolean() ? session.receiveNow() : session.receive(SHORT);
+                return random.nextBoolean() ? receiveNow(session) : Consumers.receive(session, SHORT);
             } catch (BrokerException refused) {
                 return null;
             }
@@ -138,7 +141,7 @@ class DeliveryRaceTest {
                 case 0 -> fail(delivery);
                 case 1 -> {
                     holders.remove(delivery.msgId());
-                    session.giveBack(delivery);
+                    session.apply(delivery, DeliveryAction.RELEASE);
                 }
                 case 2 -> raceAcknowledgeAndFail(delivery);
                 default -> acknowledge(delivery);
@@ -148,8 +151,8 @@ class DeliveryRaceTest {
         private void fail(Delivery delivery) {
             failureCount(delivery).incrementAndGet();
             holders.remove(delivery.msgId());
-            session.release(delivery);
-            session.release(delivery);
+            session.apply(delivery, DeliveryAction.FAIL);
+            session.apply(delivery, DeliveryAction.FAIL);
         }
 
         private void acknowledge(Delivery delivery) {
@@ -173,7 +176,7 @@ class DeliveryRaceTest {
             failureCount(delivery).incrementAndGet();
             holders.remove(delivery.msgId());
             PendingOutcome pending = broker.vpn.submit(unit);
-            session.release(delivery);
+            session.apply(delivery, DeliveryAction.FAIL);
             if (pending.await() instanceof CommitOutcome.Stored) {
                 done.incrementAndGet();
             }
@@ -255,18 +258,18 @@ class DeliveryRaceTest {
         List<Future<Boolean>> stopping = new ArrayList<>(List.of(publishInBackground()));
         for (int i = 1; i < THREADS; i++) {
             Random random = new Random(seed * 100 + i);
-            DeliverySession session = broker.consume("q");
+            ConsumerSession session = broker.consume("q");
             stopping.add(broker.inBackground(() -> {
                 for (int left = random.nextInt(60); left > 0; left--) {
-                    kept.addAndGet(session.receive(SHORT) == null ? 0 : 1);
+                    kept.addAndGet(Consumers.receive(session, SHORT) == null ? 0 : 1);
                 }
                 return true;
             }));
         }
-        DeliverySession activeSession = broker.consume("q");
+        ConsumerSession activeSession = broker.consume("q");
         Future<Boolean> running = broker.inBackground(() -> {
             while (done.get() < MESSAGES) {
-                Delivery delivery = activeSession.receive(SHORT);
+                Delivery delivery = Consumers.receive(activeSession, SHORT);
                 if (delivery != null) {
                     broker.vpn.commit(WorkUnit.acknowledging(delivery)).orThrow();
                     done.incrementAndGet();
@@ -290,15 +293,15 @@ class DeliveryRaceTest {
     void closingSessionsConcurrentlyLosesAndDuplicatesNothing(long seed) throws Exception {
         createQueue(AccessType.NON_EXCLUSIVE);
         List<Future<Boolean>> running = new ArrayList<>(List.of(publishInBackground()));
-        List<AtomicReference<DeliverySession>> sessions = new ArrayList<>();
+        List<AtomicReference<ConsumerSession>> sessions = new ArrayList<>();
         for (int i = 0; i < THREADS; i++) {
-            Flow flow = broker.bind("q");
-            AtomicReference<DeliverySession> session = new AtomicReference<>(flow.openSession());
+            ConsumerFlow flow = broker.bind("q");
+            AtomicReference<ConsumerSession> session = new AtomicReference<>(flow.openSession());
             sessions.add(session);
             running.add(broker.inBackground(() -> {
                 while (broker.queueStatistics("q").acknowledgedMsgs() < MESSAGES) {
-                    DeliverySession current = Objects.requireNonNull(session.get());
-                    Delivery delivery = current.receive(SHORT);
+                    ConsumerSession current = Objects.requireNonNull(session.get());
+                    Delivery delivery = Consumers.receive(current, SHORT);
                     if (delivery != null) {
                         CommitOutcome outcome = broker.vpn.commit(WorkUnit.acknowledging(delivery));
                         if (outcome instanceof CommitOutcome.Rejected rejected) {
@@ -354,16 +357,16 @@ class DeliveryRaceTest {
 
     private Boolean consumeInOrder(Random random, AtomicLong lastAcknowledgedId) {
         while (done.get() < MESSAGES) {
-            try (Flow flow = broker.bind("q");
-                    DeliverySession session = flow.openSession()) {
+            try (ConsumerFlow flow = broker.bind("q");
+                    ConsumerSession session = flow.openSession()) {
                 for (int i = random.nextInt(40); i >= 0 && done.get() < MESSAGES; i--) {
-                    Delivery delivery = session.receive(SHORT);
+                    Delivery delivery = Consumers.receive(session, SHORT);
                     if (delivery == null) {
                         continue;
                     }
                     assertThat(delivery.msgId()).isEqualTo(lastAcknowledgedId.get() + 1);
                     if (random.nextInt(5) == 0) {
-                        session.release(delivery);
+                        session.apply(delivery, DeliveryAction.FAIL);
                     } else {
                         lastAcknowledgedId.incrementAndGet();
                         broker.vpn.commit(WorkUnit.acknowledging(delivery)).orThrow();
@@ -382,8 +385,8 @@ class DeliveryRaceTest {
         for (int i = 0; i < 20; i++) {
             String name = "q" + i;
             broker.createQueue(name, queue().with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE), name);
-            DeliverySession session = broker.consume(name);
-            waiting.add(broker.inBackground(() -> session.receive(TOO_LATE) == null));
+            ConsumerSession session = broker.consume(name);
+            waiting.add(broker.inBackground(() -> Consumers.receive(session, TOO_LATE) == null));
             if (round == 1) {
                 broker.administration.deleteEndpoint(io.reprise.broker.model.endpoint.EndpointKind.QUEUE, name);
             }

@@ -1,19 +1,20 @@
 package io.reprise.broker.engine.deliver;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
+import static io.reprise.broker.engine.fixture.Consumers.receiveNow;
+import static io.reprise.broker.engine.fixture.Consumers.takeNow;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.engine.fixture.Consumers;
 import io.reprise.broker.engine.fixture.RecordingHandler;
 import io.reprise.broker.engine.selector.Selector;
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
@@ -22,6 +23,10 @@ import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.CreditReceiver;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.testing.Seeds;
 import io.reprise.broker.model.topic.TopicName;
 import java.nio.charset.StandardCharsets;
@@ -74,7 +79,7 @@ class DeliveryWorkTest {
             })
     void aSelectorOnIdsReadsOnlyItsMatches(String selector) {
         fill(100, 0);
-        assertThat(consume("JMSCorrelationID = 'none'").receiveNow()).isNull();
+        assertThat(receiveNow(consume("JMSCorrelationID = 'none'"))).isNull();
         reads.set(0);
 
         assertThat(browse(selector)).containsExactly("90");
@@ -97,9 +102,9 @@ class DeliveryWorkTest {
     @Test
     void aScanStopsAtTheTimeOutAndTheNextReceiveContinuesIt() {
         fill(200, 0);
-        DeliverySession session = consume("JMSCorrelationID LIKE '%199'");
+        ConsumerSession session = consume("JMSCorrelationID LIKE '%199'");
 
-        assertThat(session.receive(Duration.ofNanos(1))).isNull();
+        assertThat(receive(session, Duration.ofNanos(1))).isNull();
         assertThat(reads.get()).isLessThan(50);
         assertThat(TestVpn.text(next(session))).isEqualTo("199");
         assertThat(reads.get()).isLessThan(210);
@@ -107,15 +112,15 @@ class DeliveryWorkTest {
 
     @Test
     void wakeUpReachesTheMatchingSessionAfterABrowserHasIndexedTheMessage() throws InterruptedException {
-        DeliverySession other = consume("JMSCorrelationID = 'other'");
-        DeliverySession wanted = consume("JMSCorrelationID = 'c0'");
+        ConsumerSession other = consume("JMSCorrelationID = 'other'");
+        ConsumerSession wanted = consume("JMSCorrelationID = 'c0'");
         AtomicInteger wakeUps = new AtomicInteger();
         other.whenAvailable(() -> {});
         wanted.whenAvailable(wakeUps::incrementAndGet);
         fill(1, 0);
 
         browse("JMSCorrelationID = 'c0'");
-        assertThat(other.receiveNow()).isNull();
+        assertThat(receiveNow(other)).isNull();
 
         broker.backgroundTasks.awaitIdle();
         assertThat(wakeUps).hasValue(1);
@@ -124,10 +129,10 @@ class DeliveryWorkTest {
     @Test
     void drainingCreditEndsALongSelectorScanAndNewCreditContinuesIt() {
         fill(100, 0);
-        Flow flow = bind("JMSCorrelationID LIKE '%99'");
+        ConsumerFlow flow = bind("JMSCorrelationID LIKE '%99'");
         RecordingHandler handler = new RecordingHandler();
         List<Runnable> tasks = new ArrayList<>();
-        Receiver receiver = Receiver.open(broker.vpn, flow, tasks::add, handler);
+        CreditReceiver receiver = Consumers.openReceiver(broker.vpn, flow, tasks::add, handler);
         broker.script.onRead(() -> {
             if (reads.incrementAndGet() == 50) { // a slow database
                 await().pollDelay(Duration.ofMillis(110)).until(() -> true);
@@ -135,7 +140,7 @@ class DeliveryWorkTest {
         });
 
         receiver.addCredit(1);
-        receiver.drain();
+        receiver.drain(handler.drains::add);
         tasks.remove(0).run();
 
         assertThat(handler.drains).containsExactly(1);
@@ -160,7 +165,7 @@ class DeliveryWorkTest {
                 "JMSMessageID = 'c#'");
         List<Message> model = new ArrayList<>();
         List<String> selectors = new ArrayList<>();
-        List<DeliverySession> sessions = new ArrayList<>();
+        List<ConsumerSession> sessions = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
             Message message = numbered(i)
                     .correlationId(i % 7 == 0 ? null : "c" + random.nextInt(9))
@@ -186,14 +191,14 @@ class DeliveryWorkTest {
                         .isEqualTo(matches.stream().map(DeliveryWorkTest::text).toList());
             }
             Message first = matches.stream().findFirst().orElse(null);
-            Delivery delivery = sessions.get(chosen).takeNow();
+            Delivery delivery = takeNow(sessions.get(chosen));
             assertThat(delivery == null ? null : TestVpn.text(delivery)).isEqualTo(first == null ? null : text(first));
             if (delivery != null && random.nextBoolean()) {
                 sessions.get(chosen).present(delivery);
                 broker.acknowledge(delivery);
                 model.remove(first);
             } else if (delivery != null) {
-                sessions.get(chosen).giveBack(delivery);
+                sessions.get(chosen).apply(delivery, DeliveryAction.RELEASE);
             }
         }
     }
@@ -204,7 +209,7 @@ class DeliveryWorkTest {
         broker.change("dead", EndpointAttributes.INGRESS_ENABLED, false);
         fill(count, ttlMillis);
         broker.clock.advance(Duration.ofSeconds(2));
-        DeliverySession session = consume("");
+        ConsumerSession session = consume("");
         failAll(session);
         runBackgroundTasks(session);
         reads.set(0);
@@ -241,7 +246,7 @@ class DeliveryWorkTest {
     void raisingTheDeliveryLimitMakesAnExhaustedMessageDeliverable() {
         broker.change("dead", EndpointAttributes.INGRESS_ENABLED, false);
         fill(1, 0);
-        DeliverySession session = consume("");
+        ConsumerSession session = consume("");
         failAll(session);
 
         broker.change("q", EndpointAttributes.MAX_REDELIVERY, 2L);
@@ -249,14 +254,14 @@ class DeliveryWorkTest {
         assertThat(next(session).deliveryCount()).isEqualTo(2);
     }
 
-    private void runBackgroundTasks(DeliverySession session) {
+    private void runBackgroundTasks(ConsumerSession session) {
         broker.backgroundTasks.runAll();
         failAll(session);
     }
 
-    private void failAll(DeliverySession session) {
-        for (Delivery next = session.receiveNow(); next != null; next = session.receiveNow()) {
-            session.release(next);
+    private void failAll(ConsumerSession session) {
+        for (Delivery next = receiveNow(session); next != null; next = receiveNow(session)) {
+            session.apply(next, DeliveryAction.FAIL);
             broker.awaitCommitter();
         }
         broker.awaitCommitter();
@@ -280,17 +285,17 @@ class DeliveryWorkTest {
         return new String(message.body(), StandardCharsets.UTF_8);
     }
 
-    private DeliverySession consume(String selector) {
+    private ConsumerSession consume(String selector) {
         return bind(selector).openSession();
     }
 
-    private Flow bind(String selector) {
-        return broker.vpn.bind(
+    private ConsumerFlow bind(String selector) {
+        return broker.bind(
                 new BindRequest(EndpointKind.QUEUE, "q", "test", selector, Prefetch.INHERIT, RedeliveryOverride.NONE));
     }
 
     private List<String> browse(String selector) {
-        Browse browse = broker.vpn.browse(EndpointKind.QUEUE, "q", selector);
+        Browse browse = broker.browse(EndpointKind.QUEUE, "q", selector);
         List<String> texts = new ArrayList<>();
         for (StoredMessage next = browse.next(); next != null; next = browse.next()) {
             texts.add(text(next.message()));

@@ -8,8 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -18,6 +16,9 @@ import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.List;
@@ -34,8 +35,8 @@ class ExclusiveOrderTest {
     private static final BranchId BRANCH = new BranchId(7, new byte[] {1}, new byte[] {2});
 
     private final TestVpn broker = TestVpn.start();
-    private Flow active;
-    private DeliverySession running;
+    private ConsumerFlow active;
+    private ConsumerSession running;
 
     @BeforeEach
     void fillQueue() {
@@ -70,8 +71,7 @@ class ExclusiveOrderTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "JMSPriority = 4"})
     void theStandbyIsWokenWhenTheRunningDeliveryIsAcknowledged(String selector) {
-        DeliverySession standby = broker.vpn
-                .bind(new BindRequest(
+        ConsumerSession standby = broker.bind(new BindRequest(
                         EndpointKind.QUEUE, "q", "test", selector, Prefetch.INHERIT, RedeliveryOverride.NONE))
                 .openSession();
         Delivery first = next(running);
@@ -88,7 +88,7 @@ class ExclusiveOrderTest {
     @Test
     void everySessionOfTheStandbyIsWoken() {
         broker.change("q", EndpointAttributes.PREFETCH, Prefetch.NONE);
-        Flow standby = broker.bind("q");
+        ConsumerFlow standby = broker.bind("q");
         Delivery first = next(running);
         active.close();
         List<CompletableFuture<Void>> woken = List.of(wakeUp(standby.openSession()), wakeUp(standby.openSession()));
@@ -104,10 +104,10 @@ class ExclusiveOrderTest {
         broker.publish("q", "3");
         active.close();
 
-        DeliverySession successor = broker.consume("q");
+        ConsumerSession successor = broker.consume("q");
 
         assertThat(nextText(successor)).isNull();
-        batch.acknowledgements().forEach(running::release);
+        batch.acknowledgements().forEach(each -> running.apply(each, DeliveryAction.FAIL));
         broker.awaitCommitter();
         assertThat(broker.drain(successor)).containsExactly("0", "1", "2", "3");
     }
@@ -115,7 +115,7 @@ class ExclusiveOrderTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void theStandbyWaitsUntilAPreparedDeliveryIsDecided(boolean commit) {
-        DeliverySession standby = broker.consume("q");
+        ConsumerSession standby = broker.consume("q");
         broker.vpn.prepare(BRANCH, WorkUnit.acknowledging(next(running))).orThrow();
 
         active.close();
@@ -129,7 +129,7 @@ class ExclusiveOrderTest {
 
     @Test
     void aBranchThatItsSessionLeavesInDoubtDoesNotBlockTheStandby() {
-        DeliverySession standby = broker.consume("q");
+        ConsumerSession standby = broker.consume("q");
         broker.vpn.prepare(BRANCH, WorkUnit.acknowledging(next(running))).orThrow();
         active.close();
         CompletableFuture<Void> woken = wakeUp(standby);
@@ -156,7 +156,7 @@ class ExclusiveOrderTest {
     void aMessageInARedeliveryDelayIsOvertaken() {
         broker.change("q", EndpointAttributes.REDELIVERY_DELAY_ENABLED, true);
 
-        running.release(next(running));
+        running.apply(next(running), DeliveryAction.FAIL);
         broker.awaitCommitter();
 
         assertThat(broker.drain(running)).containsExactly("1", "2");
@@ -164,7 +164,7 @@ class ExclusiveOrderTest {
         assertThat(broker.drain(running)).containsExactly("0");
     }
 
-    private static CompletableFuture<Void> wakeUp(DeliverySession session) {
+    private static CompletableFuture<Void> wakeUp(ConsumerSession session) {
         CompletableFuture<Void> woken = new CompletableFuture<>();
         session.whenAvailable(() -> woken.complete(null));
         return woken;

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.deliver;
 
+import static io.reprise.broker.engine.fixture.Consumers.receiveNow;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.nextText;
 import static io.reprise.broker.engine.vpn.TestVpn.text;
@@ -9,8 +10,6 @@ import io.reprise.broker.engine.fixture.KeyFixture;
 import io.reprise.broker.engine.fixture.RetiredFormats;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
@@ -19,6 +18,7 @@ import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import java.time.Duration;
@@ -99,7 +99,7 @@ class GroupOrderTest extends KeyFixture {
     @ValueSource(strings = {"", "JMSPriority = 4"})
     void aTransactionReceivesSeveralMessagesOfItsGroup(String selector) {
         publish("a0", "a1", "a2");
-        DeliverySession holder = bind(selector, "").openSession();
+        ConsumerSession holder = bind(selector, "").openSession();
         next(holder);
 
         assertThat(nextText(bind(selector, "").openSession())).isNull();
@@ -111,10 +111,10 @@ class GroupOrderTest extends KeyFixture {
     @Test
     void aWaitingSessionIsWokenForItsOwnGroup() throws Exception {
         publish("a0");
-        DeliverySession holder = broker.consume("q");
+        ConsumerSession holder = broker.consume("q");
         next(holder);
-        DeliverySession other = broker.consume("q");
-        other.whenAvailable(other::receiveNow);
+        ConsumerSession other = broker.consume("q");
+        other.whenAvailable(() -> receiveNow(other));
         Future<Delivery> waiting = broker.inBackground(() -> next(holder));
 
         publish("a1");
@@ -125,7 +125,7 @@ class GroupOrderTest extends KeyFixture {
     @Test
     void theNextConsumerOfAClientSessionContinuesItsGroup() {
         publish("a0", "a1");
-        Flow first = bind("", "client");
+        ConsumerFlow first = bind("", "client");
         next(first.openSession());
         first.close();
 
@@ -152,7 +152,7 @@ class GroupOrderTest extends KeyFixture {
     void aFailedMessageDoesNotOvertakeEarlierOnesThatARestartInterrupted() {
         broker.change("q", EndpointAttributes.REDELIVERY_DELAY_ENABLED, true);
         publish("a0", "a1", "a2", "a3", "a4");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         List<Delivery> running = Stream.generate(() -> next(session)).limit(4).toList();
         fail(running.get(1));
         fail(running.get(3));
@@ -213,8 +213,8 @@ class GroupOrderTest extends KeyFixture {
                 grouped("a0").type("other"),
                 grouped("a1").type("mine"),
                 grouped("a2").type("mine"));
-        DeliverySession first = bind("JMSType = 'mine'", "").openSession();
-        DeliverySession second = bind("JMSType = 'mine'", "").openSession();
+        ConsumerSession first = bind("JMSType = 'mine'", "").openSession();
+        ConsumerSession second = bind("JMSType = 'mine'", "").openSession();
 
         Delivery running = next(first);
 
@@ -228,7 +228,7 @@ class GroupOrderTest extends KeyFixture {
     @Test
     void aSessionDoesNotContinueItsGroupWithAMessageThatItsSelectorExcludes() {
         send(grouped("a0").type("mine"), grouped("a1").type("other"));
-        DeliverySession holder = bind("JMSType = 'mine'", "").openSession();
+        ConsumerSession holder = bind("JMSType = 'mine'", "").openSession();
         Delivery running = next(holder);
         assertThat(drain()).isEmpty();
 
@@ -293,7 +293,7 @@ class GroupOrderTest extends KeyFixture {
     @Test
     void aMessageThatAConsumerCannotCarryHoldsUpOnlyItsGroup() {
         publish("a0", "a1", "b0");
-        ConsumerSession session = broker.bindFlow("q").openSession();
+        ConsumerSession session = broker.bind("q").openSession();
 
         session.apply(Objects.requireNonNull(session.take(Duration.ZERO)), DeliveryAction.WITHHOLD);
 
@@ -314,8 +314,8 @@ class GroupOrderTest extends KeyFixture {
         assertThat(keyRows()).isEmpty();
     }
 
-    private Flow bind(String selector, String clientSession) {
-        return broker.vpn.bind(new BindRequest(
+    private ConsumerFlow bind(String selector, String clientSession) {
+        return broker.bind(new BindRequest(
                 EndpointKind.QUEUE,
                 "q",
                 "test",

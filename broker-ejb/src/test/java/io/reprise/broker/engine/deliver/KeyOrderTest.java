@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.List;
@@ -35,8 +35,8 @@ class KeyOrderTest {
     private static final Duration DELAY = Duration.ofSeconds(1);
 
     private TestVpn broker = TestVpn.start();
-    private Flow flow;
-    private DeliverySession session;
+    private ConsumerFlow flow;
+    private ConsumerSession session;
 
     @BeforeEach
     void createQueue() {
@@ -94,7 +94,7 @@ class KeyOrderTest {
     void failedMessageStillBlocksItsKeyWhenThePartitionIsReassigned() {
         publish("k0", "k1", "a0");
         Delivery running = next(session);
-        DeliverySession successor = broker.consume("q");
+        ConsumerSession successor = broker.consume("q");
 
         flow.close();
 

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.deliver;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.engine.vpn.TestVpn.NOW;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
@@ -13,13 +14,14 @@ import io.reprise.broker.engine.store.AppendResult;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Future;
@@ -83,7 +85,7 @@ class L24PresentedMarkTest {
 
         crash();
 
-        DeliverySession after = broker.consume("q");
+        ConsumerSession after = broker.consume("q");
         Delivery first = next(after);
         assertThat(text(first)).isEqualTo("m1");
         assertThat(first.deliveryCount()).isEqualTo(2);
@@ -124,7 +126,7 @@ class L24PresentedMarkTest {
         crash();
         crash();
 
-        DeliverySession after = broker.consume("q");
+        ConsumerSession after = broker.consume("q");
         assertThat(next(after).deliveryCount()).isEqualTo(2);
         for (int i = 1; i < 5; i++) {
             assertThat(next(after).deliveryCount()).isEqualTo(1);
@@ -153,7 +155,7 @@ class L24PresentedMarkTest {
         broker.publish("q", "before");
         crash();
         broker.publish("q", "after");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         broker.acknowledge(next(session));
         long commits = broker.lastCommitNo();
 
@@ -166,7 +168,7 @@ class L24PresentedMarkTest {
     @Test
     void aFastDeliveryIsNotRecordedInTheLog() {
         restartWithoutTimedMarks();
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery delivery = broker.publishAndReceive(session, "q", "m");
         long commits = broker.lastCommitNo();
 
@@ -178,11 +180,11 @@ class L24PresentedMarkTest {
     @Test
     void returnedDeliveryIsNotCountedEvenIfTheLogRecordedIt() {
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery delivery = next(session);
         awaitMark(delivery);
 
-        session.giveBack(delivery);
+        session.apply(delivery, DeliveryAction.RELEASE);
         broker.awaitCommitter();
         crash();
 
@@ -194,14 +196,14 @@ class L24PresentedMarkTest {
     void returnedDeliveryKeepsItsPositionEvenIfTheLogRecordedIt() {
         broker.publish("q", "m1");
         broker.publish("q", "m2");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery delivery = next(session);
         awaitMark(delivery);
         ScriptedStore.Gate gate = broker.script.holdAppends();
 
-        session.giveBack(delivery);
+        session.apply(delivery, DeliveryAction.RELEASE);
 
-        assertThat(session.receive(NOW)).isNull();
+        assertThat(receive(session, NOW)).isNull();
         gate.open();
         Delivery again = next(session);
         assertThat(text(again)).isEqualTo("m1");
@@ -218,8 +220,8 @@ class L24PresentedMarkTest {
         broker.vpn.prepare(branch, WorkUnit.acknowledging(delivery)).orThrow();
 
         crash();
-        DeliverySession after = broker.consume("q");
-        assertThat(after.receive(NOW)).isNull();
+        ConsumerSession after = broker.consume("q");
+        assertThat(receive(after, NOW)).isNull();
         broker.vpn.rollbackPrepared(branch).orThrow();
 
         assertThat(next(after).deliveryCount()).isEqualTo(2);
@@ -229,8 +231,8 @@ class L24PresentedMarkTest {
     void noMessageIsSuspectAfterACleanStop() {
         restartWithoutTimedMarks();
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
-        session.giveBack(next(session));
+        ConsumerSession session = broker.consume("q");
+        session.apply(next(session), DeliveryAction.RELEASE);
         broker.drainForStop(TestVpn.SOON);
         broker = broker.restarted();
         long commits = broker.lastCommitNo();
@@ -259,8 +261,8 @@ class L24PresentedMarkTest {
     @Test
     void deliveryCountsSurviveCleanRestartsAndCrashes() {
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
-        session.release(next(session));
+        ConsumerSession session = broker.consume("q");
+        session.apply(next(session), DeliveryAction.FAIL);
         broker.awaitCommitter();
 
         broker = broker.restarted();
@@ -323,8 +325,8 @@ class L24PresentedMarkTest {
         broker.publish("q", "m");
         awaitMark(next(broker.consume("q")));
         ScriptedStore.Gate gate = crashAndBlockTheNextEntry();
-        DeliverySession session = broker.consume("q");
-        Future<Delivery> receiving = broker.inBackground(() -> session.receive(NOW));
+        ConsumerSession session = broker.consume("q");
+        Future<Delivery> receiving = broker.inBackground(() -> receive(session, NOW));
         broker.awaitQueuedOperations(1);
 
         session.close();
@@ -375,7 +377,7 @@ class L24PresentedMarkTest {
     void deliveryThatNeverReachedTheApplicationIsNotCountedAfterACrash() {
         broker.publish("q", "m1");
         broker.publish("q", "m2");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery taken = Objects.requireNonNull(session.take(TestVpn.SOON));
         assertThat(text(taken)).isEqualTo("m1");
         // Once a later delivery is marked, the first one would have been marked too.
@@ -385,7 +387,7 @@ class L24PresentedMarkTest {
 
         crash();
 
-        DeliverySession after = broker.consume("q");
+        ConsumerSession after = broker.consume("q");
         assertThat(next(after).deliveryCount()).as("merely taken").isEqualTo(1);
         assertThat(next(after).deliveryCount()).as("presented").isEqualTo(2);
     }
@@ -393,9 +395,9 @@ class L24PresentedMarkTest {
     @Test
     void deliveryThatNeverReachedTheApplicationIsUncountedOnFailureOrClose() {
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery taken = Objects.requireNonNull(session.take(TestVpn.SOON));
-        session.release(taken);
+        session.apply(taken, DeliveryAction.FAIL);
         taken = Objects.requireNonNull(session.take(TestVpn.SOON));
         assertThat(taken.deliveryCount()).isEqualTo(1);
 
@@ -410,7 +412,7 @@ class L24PresentedMarkTest {
         restartWithoutTimedMarks();
         broker.publish("q", "m");
         crash();
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery taken = Objects.requireNonNull(session.take(TestVpn.SOON));
         crash();
         session = broker.consume("q");

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.KeyFixture;
@@ -13,7 +15,6 @@ import io.reprise.broker.engine.replay.feed.ReplayDecider;
 import io.reprise.broker.engine.state.StoredKeys;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.message.KeyProperties;
@@ -23,6 +24,7 @@ import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +47,7 @@ class L56SlicedBacklogTest extends KeyFixture {
         broker.change("q", EndpointAttributes.RESPECT_MSG_PRIORITY_ENABLED, true);
         fill(i -> message("" + i).property("JMSXGroupID", "g" + i % 7).property("key", "k" + i));
         send(message("urgent").priority(9));
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery earlier = TestVpn.next(session);
         startReplay();
         ScriptedStore.Gate cancelling = broker.script.holdAppends();
@@ -59,7 +61,7 @@ class L56SlicedBacklogTest extends KeyFixture {
 
         cancelling.open();
         next.awaitReached();
-        Delivery whileLoading = session.receive(TestVpn.NOW);
+        Delivery whileLoading = receive(session, TestVpn.NOW);
         next.open();
 
         assertThat(whileLoading).isNull();
@@ -92,7 +94,7 @@ class L56SlicedBacklogTest extends KeyFixture {
         startReplay();
         fill(i -> message("" + i));
 
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         for (int copy = 0; copy < 2; copy++) {
             broker.clock.advance(Duration.ofSeconds(1));
             broker.acknowledge(TestVpn.next(session));
@@ -147,7 +149,7 @@ class L56SlicedBacklogTest extends KeyFixture {
     /** At one message a second, it runs until the clock advances. */
     private void startReplay() {
         ReplayRequest all = ReplayRequest.from(new ReplayStart.Beginning());
-        broker.administration.replays().start(EndpointKind.QUEUE, "q", new ReplayRequest(all.from(), all.to(), 1));
+        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, "q", new ReplayRequest(all.from(), all.to(), 1));
         broker.awaitIdle();
     }
 

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -56,7 +56,7 @@ class LostDeliveryTest {
 
     @Test
     void rejectsATransactionWhoseSessionEndedAndKeepsItsOtherDeliveriesInFlight() {
-        DeliverySession ending = broker.consume("in");
+        ConsumerSession ending = broker.consume("in");
         Delivery lost = broker.publishAndReceive(ending, "in", "lost");
         Delivery kept = broker.publishAndReceive(broker.consume("in"), "in", "kept");
         ending.close();

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.reprise.broker.engine.fixture.ScalingBroker;
 import io.reprise.broker.engine.state.EntryIndex;
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
@@ -16,6 +15,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.testing.Seeds;
 import io.reprise.broker.model.topic.TopicName;
 import java.lang.reflect.Array;
@@ -74,7 +74,7 @@ class MessageFootprintTest {
         publish(() -> Message.to(TopicName.of("q")));
         long plain = footprint();
 
-        try (DeliverySession session = broker.consume("q")) {
+        try (ConsumerSession session = broker.consume("q")) {
             IntStream.range(0, MESSAGES).forEach(i -> TestVpn.next(session));
         }
         assertThat(footprint() - plain).isLessThan(32L * MESSAGES);
@@ -114,7 +114,7 @@ class MessageFootprintTest {
     @Test
     void failedDeliveriesAreForgottenAlthoughNoDeliveryFollows() {
         broker.createQueue("q", "q");
-        try (DeliverySession session = broker.consume("q")) {
+        try (ConsumerSession session = broker.consume("q")) {
             broker.vpn.fail(broker.publishAndReceive(session, "q", "m")).await().orThrow();
         }
 

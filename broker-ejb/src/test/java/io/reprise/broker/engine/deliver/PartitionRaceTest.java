@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
+import static io.reprise.broker.engine.fixture.Consumers.receiveNow;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
 import static io.reprise.broker.engine.vpn.TestVpn.text;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,8 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -17,6 +17,9 @@ import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -85,8 +88,8 @@ class PartitionRaceTest {
     private final class Consumer {
         private final Random random;
         private final int target;
-        private Flow flow = bind();
-        private DeliverySession session = flow.openSession();
+        private ConsumerFlow flow = bind();
+        private ConsumerSession session = flow.openSession();
         /** The unsettled deliveries, oldest first. */
         private final List<Delivery> unsettled = new ArrayList<>();
 
@@ -97,7 +100,7 @@ class PartitionRaceTest {
 
         Boolean run() {
             while (done.get() < target) {
-                Delivery delivery = random.nextBoolean() ? session.receiveNow() : session.receive(SHORT);
+                Delivery delivery = random.nextBoolean() ? receiveNow(session) : receive(session, SHORT);
                 if (delivery != null) {
                     take(delivery);
                 }
@@ -147,7 +150,7 @@ class PartitionRaceTest {
             while (!unsettled.isEmpty()) {
                 Delivery youngest = unsettled.remove(unsettled.size() - 1);
                 forgetKeyIfIdle(key(youngest));
-                session.release(youngest);
+                session.apply(youngest, DeliveryAction.FAIL);
             }
         }
 
@@ -167,8 +170,8 @@ class PartitionRaceTest {
         }
     }
 
-    private Flow bind() {
-        return broker.vpn.bind(
+    private ConsumerFlow bind() {
+        return broker.bind(
                 new BindRequest(EndpointKind.QUEUE, "q", "test", selector, Prefetch.INHERIT, RedeliveryOverride.NONE));
     }
 

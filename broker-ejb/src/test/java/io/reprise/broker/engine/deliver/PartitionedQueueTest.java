@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.engine.vpn.TestVpn.NOW;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.nextText;
@@ -15,8 +17,6 @@ import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -29,6 +29,9 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicName;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -104,7 +107,7 @@ class PartitionedQueueTest {
     @Test
     void aKeyAlwaysHasTheSamePartitionByItsDocumentedHash() {
         broker.createQueue("q", partitioned(7), "q");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         for (String key : List.of("", "a", "order-4711", "ü\uD83D\uDE00")) {
             publish(key, "m");
             publish(key, "m");
@@ -153,13 +156,13 @@ class PartitionedQueueTest {
     void keyIsNotDeliveredToAnotherSessionWhileAMessageIsUnsettled() {
         broker.createQueue("q", partitioned(2), "q");
         List<String> keys = keys(2);
-        Flow flow = broker.bind("q");
-        DeliverySession firstConsumer = flow.openSession();
-        DeliverySession secondConsumer = flow.openSession();
+        ConsumerFlow flow = broker.bind("q");
+        ConsumerSession firstConsumer = flow.openSession();
+        ConsumerSession secondConsumer = flow.openSession();
         publish(keys.get(0), "a1", "a2");
 
         Delivery first = next(firstConsumer);
-        assertThat(secondConsumer.receive(NOW)).isNull();
+        assertThat(receive(secondConsumer, NOW)).isNull();
         publish(keys.get(1), "b1");
         Delivery otherKey = next(secondConsumer);
         assertThat(text(otherKey)).isEqualTo("b1");
@@ -172,11 +175,11 @@ class PartitionedQueueTest {
     @Test
     void waitingSessionIsWokenWhenThePreviousMessageIsAcknowledged() throws Exception {
         broker.createQueue("q", partitioned(1), "q");
-        Flow flow = broker.bind("q");
-        DeliverySession firstConsumer = flow.openSession();
+        ConsumerFlow flow = broker.bind("q");
+        ConsumerSession firstConsumer = flow.openSession();
         publish("k", "a1", "a2");
         Delivery first = next(firstConsumer);
-        DeliverySession secondConsumer = flow.openSession();
+        ConsumerSession secondConsumer = flow.openSession();
         Future<Delivery> waiting = broker.inBackground(() -> next(secondConsumer));
         assertThat(waiting.isDone()).isFalse();
 
@@ -188,25 +191,25 @@ class PartitionedQueueTest {
     @Test
     void failedMessageIsRedeliveredBeforeLaterMessagesOfItsKey() {
         broker.createQueue("q", partitioned(3), "q");
-        Flow flow = broker.bind("q");
-        DeliverySession firstConsumer = flow.openSession();
-        DeliverySession secondConsumer = flow.openSession();
+        ConsumerFlow flow = broker.bind("q");
+        ConsumerSession firstConsumer = flow.openSession();
+        ConsumerSession secondConsumer = flow.openSession();
         publish("k", "a1", "a2");
         Delivery first = next(firstConsumer);
         ScriptedStore.Gate gate = broker.script.holdAppends();
 
-        firstConsumer.release(first);
+        firstConsumer.apply(first, DeliveryAction.FAIL);
         gate.awaitReached();
 
-        assertThat(secondConsumer.receive(NOW))
+        assertThat(receive(secondConsumer, NOW))
                 .as("while it is on its way back")
                 .isNull();
-        assertThat(firstConsumer.receive(NOW)).isNull();
+        assertThat(receive(firstConsumer, NOW)).isNull();
         gate.open();
         Delivery again = next(secondConsumer);
         assertThat(text(again)).isEqualTo("a1");
         assertThat(again.deliveryCount()).isEqualTo(2);
-        assertThat(firstConsumer.receive(NOW)).isNull();
+        assertThat(receive(firstConsumer, NOW)).isNull();
         broker.acknowledge(again);
         assertThat(nextText(firstConsumer)).isEqualTo("a2");
     }
@@ -215,11 +218,11 @@ class PartitionedQueueTest {
     void partitionsAreRebalancedEvenlyWhenFlowsBindAndClose() {
         broker.createQueue("q", partitioned(4), "q");
         List<String> keys = keys(4);
-        Flow firstFlow = broker.bind("q");
-        Flow secondFlow = broker.bind("q");
+        ConsumerFlow firstFlow = broker.bind("q");
+        ConsumerFlow secondFlow = broker.bind("q");
         assertThat(countDeliveriesPerFlow(keys, firstFlow, secondFlow)).containsExactly(2, 2);
 
-        Flow thirdFlow = broker.bind("q");
+        ConsumerFlow thirdFlow = broker.bind("q");
         assertThat(countDeliveriesPerFlow(keys, firstFlow, secondFlow, thirdFlow))
                 .containsExactlyInAnyOrder(2, 1, 1);
         firstFlow.close();
@@ -228,19 +231,19 @@ class PartitionedQueueTest {
     }
 
     /** Publishes one message per key, and returns how many each flow receives. */
-    private List<Integer> countDeliveriesPerFlow(List<String> keys, Flow... flows) {
+    private List<Integer> countDeliveriesPerFlow(List<String> keys, ConsumerFlow... flows) {
         keys.forEach(key -> publish(key, "m"));
         List<Integer> counts = new ArrayList<>();
         Set<Long> seen = new HashSet<>();
-        for (Flow flow : flows) {
-            DeliverySession session = flow.openSession();
+        for (ConsumerFlow flow : flows) {
+            ConsumerSession session = flow.openSession();
             int count = 0;
-            Delivery delivery = session.receive(NOW);
+            Delivery delivery = receive(session, NOW);
             while (delivery != null) {
                 assertThat(seen.add(delivery.msgId())).isTrue();
                 broker.acknowledge(delivery);
                 count++;
-                delivery = session.receive(NOW);
+                delivery = receive(session, NOW);
             }
             counts.add(count);
             session.close();
@@ -252,28 +255,28 @@ class PartitionedQueueTest {
     @Test
     void moreFlowsThanPartitionsLeaveSomeIdle() {
         broker.createQueue("q", partitioned(2), "q");
-        List<Flow> flows = List.of(broker.bind("q"), broker.bind("q"), broker.bind("q"));
+        List<ConsumerFlow> flows = List.of(broker.bind("q"), broker.bind("q"), broker.bind("q"));
 
-        assertThat(flows.stream().filter(Flow::isActive)).hasSize(2);
+        assertThat(flows.stream().filter(ConsumerFlow::isActive)).hasSize(2);
         assertThat(broker.queueStatistics("q").activeFlows()).isEqualTo(2);
-        flows.stream().filter(Flow::isActive).findFirst().orElseThrow().close();
+        flows.stream().filter(ConsumerFlow::isActive).findFirst().orElseThrow().close();
 
-        assertThat(flows.stream().filter(Flow::isActive)).hasSize(2);
+        assertThat(flows.stream().filter(ConsumerFlow::isActive)).hasSize(2);
     }
 
     @Test
     void partitionMovesOnlyAfterItsOldFlowHasSettledItsDeliveries() {
         broker.createQueue("q", partitioned(2), "q");
         List<String> keys = keys(2);
-        Flow old = broker.bind("q");
-        DeliverySession session = old.openSession();
+        ConsumerFlow old = broker.bind("q");
+        ConsumerSession session = old.openSession();
         keys.forEach(key -> publish(key, key + "/1", key + "/2"));
         List<Delivery> presented = List.of(next(session), next(session), next(session), next(session));
         keys.forEach(key -> publish(key, key + "/3"));
 
-        DeliverySession joined = broker.consume("q");
+        ConsumerSession joined = broker.consume("q");
 
-        assertThat(joined.receive(NOW)).isNull();
+        assertThat(receive(joined, NOW)).isNull();
         presented.forEach(broker::acknowledge);
         assertThat(nextText(joined)).endsWith("/3");
         assertThat(nextText(session)).endsWith("/3");
@@ -298,9 +301,9 @@ class PartitionedQueueTest {
         broker.backgroundTasks.runAll();
         broker = broker.restarted();
         assertThat(byPartition()).isEqualTo(before);
-        Flow flow = broker.bind("q");
-        DeliverySession firstConsumer = flow.openSession();
-        DeliverySession secondConsumer = flow.openSession();
+        ConsumerFlow flow = broker.bind("q");
+        ConsumerSession firstConsumer = flow.openSession();
+        ConsumerSession secondConsumer = flow.openSession();
 
         assertThat(nextText(firstConsumer)).isEqualTo(keys.get(0) + "/1");
         assertThat(nextText(secondConsumer)).isEqualTo(keys.get(1) + "/1");
@@ -311,8 +314,8 @@ class PartitionedQueueTest {
     void aRetriedDeadLetterJoinsThePartitionOfItsKey(long earlierCount) {
         broker.createQueue("q", partitioned(earlierCount).with(EndpointAttributes.MAX_REDELIVERY, 1L), "q");
         publish(keys(3).get(2), "m");
-        DeliverySession session = broker.consume("q");
-        session.release(next(session));
+        ConsumerSession session = broker.consume("q");
+        session.apply(next(session), DeliveryAction.FAIL);
         broker.awaitCommitter();
         broker.change("q", EndpointAttributes.PARTITION_COUNT, 3L);
 
@@ -330,7 +333,7 @@ class PartitionedQueueTest {
         ReplicationGroupMsgId id = next(broker.consume("source")).replicationGroupMsgId();
         broker.createQueue("q", partitioned(3));
 
-        broker.administration.replays().copy(id, EndpointKind.QUEUE, "q");
+        broker.replay().copy(MANAGEMENT, id, EndpointKind.QUEUE, "q");
         broker.administration.messages(EndpointKind.QUEUE, "q").copyFrom("source", id);
 
         assertThat(byPartition()).containsOnlyKeys(2);
@@ -346,7 +349,7 @@ class PartitionedQueueTest {
                 .hasMessageContaining("accessType=exclusive");
         BindRequest selecting =
                 new BindRequest(EndpointKind.QUEUE, "q", "test", "a = 1", Prefetch.INHERIT, RedeliveryOverride.NONE);
-        assertThatThrownBy(() -> broker.vpn.bind(selecting))
+        assertThatThrownBy(() -> broker.bind(selecting))
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.NOT_SUPPORTED))
                 .hasMessageContaining("selector");
@@ -368,7 +371,7 @@ class PartitionedQueueTest {
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.NOT_ALLOWED))
                 .hasMessageContaining("1 messages on it");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         broker.drain(session);
 
         broker.change("q", EndpointAttributes.PARTITION_COUNT, 3L);

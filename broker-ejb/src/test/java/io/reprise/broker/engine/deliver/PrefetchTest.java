@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
+import static io.reprise.broker.engine.fixture.Consumers.receiveNow;
 import static io.reprise.broker.engine.vpn.TestVpn.NOW;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.nextText;
@@ -14,8 +16,6 @@ import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -25,6 +25,9 @@ import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.List;
@@ -58,8 +61,8 @@ class PrefetchTest {
         }
     }
 
-    private Flow bind(Prefetch prefetch) {
-        return broker.vpn.bind(new BindRequest(EndpointKind.QUEUE, "q", "test", "", prefetch, RedeliveryOverride.NONE));
+    private ConsumerFlow bind(Prefetch prefetch) {
+        return broker.bind(new BindRequest(EndpointKind.QUEUE, "q", "test", "", prefetch, RedeliveryOverride.NONE));
     }
 
     private long buffered() {
@@ -75,8 +78,7 @@ class PrefetchTest {
         publish(100);
 
         next(broker.consume("q"));
-        next(broker.vpn
-                .bind(new BindRequest(EndpointKind.TOPIC_ENDPOINT, "t", "test"))
+        next(broker.bind(new BindRequest(EndpointKind.TOPIC_ENDPOINT, "t", "test"))
                 .openSession());
 
         assertThat(buffered()).as("besides the one that was presented").isEqualTo(4);
@@ -101,7 +103,7 @@ class PrefetchTest {
     void eachSessionHasItsOwnPrefetchBuffer() {
         createQueue(new Prefetch(10));
         publish(100);
-        Flow flow = broker.bind("q");
+        ConsumerFlow flow = broker.bind("q");
 
         next(flow.openSession());
         next(flow.openSession());
@@ -113,7 +115,7 @@ class PrefetchTest {
     void prefetchNoneBuffersNothing() {
         createQueue(Prefetch.NONE);
         publish(10);
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
 
         next(session);
         next(session);
@@ -125,8 +127,8 @@ class PrefetchTest {
     @ValueSource(ints = {-1, 1, 5})
     void timedOutReceiveReservesNoLaterMessages(int prefetch) {
         createQueue(new Prefetch(prefetch));
-        DeliverySession tooEarly = broker.consume("q");
-        assertThat(tooEarly.receive(Duration.ofMillis(1))).isNull();
+        ConsumerSession tooEarly = broker.consume("q");
+        assertThat(receive(tooEarly, Duration.ofMillis(1))).isNull();
 
         publish(3);
 
@@ -138,9 +140,9 @@ class PrefetchTest {
     void prefetchedMessagesDoNotCountTowardsTheUnacknowledgedLimit() {
         broker.createQueue("q", nonExclusive().with(EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 2L), "q");
         publish(10);
-        Flow flow = broker.bind("q");
-        DeliverySession firstSession = flow.openSession();
-        DeliverySession secondSession = flow.openSession();
+        ConsumerFlow flow = broker.bind("q");
+        ConsumerSession firstSession = flow.openSession();
+        ConsumerSession secondSession = flow.openSession();
 
         next(firstSession);
         Delivery last = next(secondSession);
@@ -159,8 +161,8 @@ class PrefetchTest {
         createQueue(new Prefetch(5));
         publish(5);
         for (int attempt = 1; attempt <= 4; attempt++) {
-            Flow flow = broker.bind("q");
-            DeliverySession session = flow.openSession();
+            ConsumerFlow flow = broker.bind("q");
+            ConsumerSession session = flow.openSession();
             Delivery seen = next(session);
             assertThat(text(seen)).isEqualTo("m1");
             assertThat(seen.deliveryCount()).isEqualTo(attempt);
@@ -169,7 +171,7 @@ class PrefetchTest {
             broker.awaitCommitter();
         }
 
-        DeliverySession after = broker.consume("q");
+        ConsumerSession after = broker.consume("q");
 
         assertThat(next(after).deliveryCount()).isEqualTo(5);
         for (int i = 2; i <= 5; i++) {
@@ -184,8 +186,8 @@ class PrefetchTest {
     void closingASessionReturnsItsPrefetchedMessages() {
         createQueue(new Prefetch(5));
         publish(5);
-        Flow flow = broker.bind("q");
-        DeliverySession session = flow.openSession();
+        ConsumerFlow flow = broker.bind("q");
+        ConsumerSession session = flow.openSession();
         broker.acknowledge(next(session));
 
         session.close();
@@ -198,7 +200,7 @@ class PrefetchTest {
     void closingAFlowReturnsPrefetchedMessagesButAllowsSettlement() {
         createQueue(new Prefetch(5));
         publish(5);
-        Flow flow = broker.bind("q");
+        ConsumerFlow flow = broker.bind("q");
         Delivery presented = next(flow.openSession());
 
         flow.close();
@@ -211,10 +213,10 @@ class PrefetchTest {
     @Test
     void anExclusiveQueuesStandbyTakesOverInOrder() {
         broker.createQueue("q", queue().with(EndpointAttributes.PREFETCH, new Prefetch(5)), "q");
-        Flow active = broker.bind("q");
-        DeliverySession standby = broker.consume("q");
+        ConsumerFlow active = broker.bind("q");
+        ConsumerSession standby = broker.consume("q");
         publish(8);
-        DeliverySession session = active.openSession();
+        ConsumerSession session = active.openSession();
         broker.acknowledge(next(session));
         next(session);
         assertThat(nextText(standby)).as("what a standby takes").isNull();
@@ -236,15 +238,15 @@ class PrefetchTest {
     void failedMessageIsRedeliveredBeforePrefetchedOnes() {
         createQueue(new Prefetch(5));
         publish(7);
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         broker.acknowledge(next(session));
         Delivery failing = next(session);
         ScriptedStore.Gate gate = broker.script.holdAppends();
 
-        session.release(failing);
+        session.apply(failing, DeliveryAction.FAIL);
         gate.awaitReached();
 
-        assertThat(session.receiveNow()).isNull();
+        assertThat(receiveNow(session)).isNull();
         gate.open();
         assertThat(text(next(session))).isEqualTo("m2");
         assertThat(broker.drain(session)).containsExactly("m3", "m4", "m5", "m6", "m7");
@@ -254,9 +256,9 @@ class PrefetchTest {
     void returnedMessageIsRedeliveredBeforePrefetchedOnes() {
         createQueue(new Prefetch(3));
         publish(6);
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
 
-        session.giveBack(next(session));
+        session.apply(next(session), DeliveryAction.RELEASE);
 
         assertThat(broker.drain(session)).containsExactly("m1", "m2", "m3", "m4", "m5", "m6");
     }
@@ -265,7 +267,7 @@ class PrefetchTest {
     void higherPriorityOvertakesPrefetchedMessages() {
         broker.createQueue("q", nonExclusive().with(EndpointAttributes.RESPECT_MSG_PRIORITY_ENABLED, true), "q");
         publish(4);
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         broker.acknowledge(next(session));
 
         broker.publish(Message.to(TopicName.of("q")).priority(9).text("urgent").build());
@@ -279,23 +281,23 @@ class PrefetchTest {
     void idleSessionTakesMessagesPrefetchedForASlowOne() {
         createQueue(new Prefetch(5));
         publish(5);
-        DeliverySession slow = broker.consume("q");
+        ConsumerSession slow = broker.consume("q");
         Delivery inFlight = next(slow);
 
         List<String> taken = broker.drain(broker.consume("q"));
 
         assertThat(taken).containsExactly("m2", "m3", "m4", "m5");
         broker.acknowledge(inFlight);
-        assertThat(slow.receive(NOW)).isNull();
+        assertThat(receive(slow, NOW)).isNull();
         assertThat(broker.queueStatistics("q").redeliveredMsgs()).isZero();
     }
 
     @Test
     void waitingSessionGetsAMessagePrefetchedForABusyOne() throws Exception {
         createQueue(new Prefetch(5));
-        DeliverySession idle = broker.consume("q");
-        DeliverySession busy = broker.consume("q");
-        Future<Delivery> waiting = broker.inBackground(() -> idle.receive(TOO_LATE));
+        ConsumerSession idle = broker.consume("q");
+        ConsumerSession busy = broker.consume("q");
+        Future<Delivery> waiting = broker.inBackground(() -> receive(idle, TOO_LATE));
         publish(1);
         Delivery first = waiting.get(SOON_SECONDS, TimeUnit.SECONDS);
         assertThat(text(first)).isEqualTo("m1");
@@ -304,7 +306,7 @@ class PrefetchTest {
         next(busy);
         assertThat(buffered()).isEqualTo(1);
 
-        Future<Delivery> again = broker.inBackground(() -> idle.receive(TOO_LATE));
+        Future<Delivery> again = broker.inBackground(() -> receive(idle, TOO_LATE));
 
         assertThat(text(again.get(SOON_SECONDS, TimeUnit.SECONDS))).isEqualTo("m3");
     }
@@ -313,13 +315,13 @@ class PrefetchTest {
     void disablingEgressReturnsPrefetchedMessages() {
         createQueue(new Prefetch(5));
         publish(5);
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         broker.acknowledge(next(session));
 
         broker.change("q", EndpointAttributes.EGRESS_ENABLED, false);
 
         assertThat(buffered()).isZero();
-        assertThat(session.receive(NOW)).isNull();
+        assertThat(receive(session, NOW)).isNull();
         broker.change("q", EndpointAttributes.EGRESS_ENABLED, true);
         assertThat(broker.drain(session)).containsExactly("m2", "m3", "m4", "m5");
     }
@@ -328,7 +330,7 @@ class PrefetchTest {
     void loweredPrefetchAppliesToExistingSessions() {
         createQueue(new Prefetch(50));
         publish(100);
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         next(session);
 
         broker.change("q", EndpointAttributes.PREFETCH, new Prefetch(2));
@@ -344,11 +346,10 @@ class PrefetchTest {
             broker.publish(
                     Message.to(TopicName.of("q")).property("n", i).text("m" + i).build());
         }
-        DeliverySession slow = broker.consume("q");
+        ConsumerSession slow = broker.consume("q");
         broker.acknowledge(next(slow));
 
-        DeliverySession selective = broker.vpn
-                .bind(new BindRequest(
+        ConsumerSession selective = broker.bind(new BindRequest(
                         EndpointKind.QUEUE, "q", "test", "n > 3", Prefetch.INHERIT, RedeliveryOverride.NONE))
                 .openSession();
 
@@ -364,12 +365,12 @@ class PrefetchTest {
     void purgeRemovesPrefetchedMessages() {
         createQueue(new Prefetch(5));
         publish(9);
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery presented = next(session);
 
         assertThat(broker.administration.purge(EndpointKind.QUEUE, "q")).isEqualTo(8);
 
-        assertThat(session.receive(NOW)).isNull();
+        assertThat(receive(session, NOW)).isNull();
         broker.acknowledge(presented);
         assertThat(broker.spooled("q")).isZero();
     }
@@ -383,7 +384,7 @@ class PrefetchTest {
                     .text("m" + i)
                     .build());
         }
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         broker.acknowledge(next(session));
 
         broker.clock.advance(Duration.ofSeconds(2));
@@ -397,7 +398,7 @@ class PrefetchTest {
     @Test
     void lastValueQueueWithPrefetchDeliversOnlyTheNewestValue() {
         broker.createQueue("q", nonExclusive().with(EndpointAttributes.MAX_SPOOL_USAGE, 0L), "q");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         broker.publish("q", "v1");
         broker.acknowledge(next(session));
         broker.publish("q", "v2");
@@ -409,7 +410,7 @@ class PrefetchTest {
     @Test
     void aLastValueThatWasReplacedWhileInDoubtDoesNotReturn() {
         broker.createQueue("q", nonExclusive().with(EndpointAttributes.MAX_SPOOL_USAGE, 0L), "q");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         BranchId branch = new BranchId(1, new byte[] {1}, new byte[] {1});
         broker.vpn
                 .prepare(branch, WorkUnit.acknowledging(broker.publishAndReceive(session, "q", "v1")))

@@ -1,5 +1,8 @@
 package io.reprise.broker.engine.deliver;
 
+import static io.reprise.broker.engine.fixture.Consumers.endReason;
+import static io.reprise.broker.engine.fixture.Consumers.receive;
+import static io.reprise.broker.engine.fixture.Consumers.receiveNow;
 import static io.reprise.broker.engine.vpn.TestVpn.NOW;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
@@ -15,8 +18,6 @@ import io.reprise.broker.engine.fixture.Latches;
 import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -25,6 +26,9 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,12 +50,12 @@ class QueueDeliveryTest {
     @Test
     void onAnExclusiveQueueOneConsumerIsActiveAndTheNextTakesOverInOrder() {
         broker.createQueue("q", "q");
-        Flow first = broker.bind("q");
-        Flow second = broker.bind("q");
-        Flow third = broker.bind("q");
-        DeliverySession onFirst = first.openSession();
-        DeliverySession onSecond = second.openSession();
-        DeliverySession onThird = third.openSession();
+        ConsumerFlow first = broker.bind("q");
+        ConsumerFlow second = broker.bind("q");
+        ConsumerFlow third = broker.bind("q");
+        ConsumerSession onFirst = first.openSession();
+        ConsumerSession onSecond = second.openSession();
+        ConsumerSession onThird = third.openSession();
         for (int i = 1; i <= 4; i++) {
             broker.publish("q", "m" + i);
         }
@@ -75,10 +79,10 @@ class QueueDeliveryTest {
     @Test
     void blockedStandbyReceivesWhenTheActiveConsumerCloses() {
         broker.createQueue("q", "q");
-        Flow active = broker.bind("q");
-        DeliverySession standby = broker.consume("q");
+        ConsumerFlow active = broker.bind("q");
+        ConsumerSession standby = broker.consume("q");
         broker.publish("q", "m");
-        CompletableFuture<Delivery> received = CompletableFuture.supplyAsync(() -> standby.receive(TOO_LATE));
+        CompletableFuture<Delivery> received = CompletableFuture.supplyAsync(() -> receive(standby, TOO_LATE));
 
         active.close();
 
@@ -89,7 +93,7 @@ class QueueDeliveryTest {
     void onANonExclusiveQueueIdleConsumersGetMessagesInTurn() {
         broker.createQueue("q", queue().with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE), "q");
         List<List<Integer>> turns = List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        List<DeliverySession> sessions = new ArrayList<>();
+        List<ConsumerSession> sessions = new ArrayList<>();
         List<CountDownLatch> wakeUps = new ArrayList<>();
         for (int consumer = 0; consumer < 3; consumer++) {
             sessions.add(broker.consume("q"));
@@ -109,9 +113,9 @@ class QueueDeliveryTest {
         assertThat(turns).containsExactly(List.of(0, 3, 6), List.of(1, 4, 7), List.of(2, 5, 8));
     }
 
-    private static CountDownLatch wakeUp(DeliverySession session) {
+    private static CountDownLatch wakeUp(ConsumerSession session) {
         CountDownLatch latch = new CountDownLatch(1);
-        assertThat(session.receiveNow()).isNull();
+        assertThat(receiveNow(session)).isNull();
         session.whenAvailable(latch::countDown);
         return latch;
     }
@@ -123,8 +127,8 @@ class QueueDeliveryTest {
                 queue().with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE)
                         .with(EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 2L),
                 "q");
-        DeliverySession slow = broker.consume("q");
-        DeliverySession other = broker.consume("q");
+        ConsumerSession slow = broker.consume("q");
+        ConsumerSession other = broker.consume("q");
         for (int i = 1; i <= 4; i++) {
             broker.publish("q", "m" + i);
         }
@@ -140,11 +144,11 @@ class QueueDeliveryTest {
     @Test
     void anAcknowledgementThatMakesRoomWakesTheConsumer() throws Exception {
         broker.createQueue("q", queue().with(EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 1L), "q");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         broker.publish("q", "m1");
         broker.publish("q", "m2");
         Delivery first = next(session);
-        CompletableFuture<Delivery> waiting = CompletableFuture.supplyAsync(() -> session.receive(TOO_LATE));
+        CompletableFuture<Delivery> waiting = CompletableFuture.supplyAsync(() -> receive(session, TOO_LATE));
 
         broker.acknowledge(first);
 
@@ -155,9 +159,9 @@ class QueueDeliveryTest {
     @Test
     void consumerThatPolledOnceDoesNotTakeAnothersWakeUp() throws Exception {
         broker.createQueue("q", queue().with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE), "q");
-        DeliverySession polledOnce = broker.consume("q");
-        assertThat(polledOnce.receiveNow()).isNull();
-        DeliverySession waitingSession = broker.consume("q");
+        ConsumerSession polledOnce = broker.consume("q");
+        assertThat(receiveNow(polledOnce)).isNull();
+        ConsumerSession waitingSession = broker.consume("q");
         CountDownLatch woken = wakeUp(waitingSession);
 
         broker.publish("q", "m");
@@ -169,8 +173,8 @@ class QueueDeliveryTest {
     @Test
     void wakeUpFiresImmediatelyIfAMessageIsAvailable() throws Exception {
         broker.createQueue("q", "q");
-        DeliverySession session = broker.consume("q");
-        assertThat(session.receiveNow()).isNull();
+        ConsumerSession session = broker.consume("q");
+        assertThat(receiveNow(session)).isNull();
         broker.publish("q", "m");
         CountDownLatch woken = new CountDownLatch(1);
 
@@ -182,9 +186,9 @@ class QueueDeliveryTest {
     @Test
     void endOfAFlowWakesItsWaitingSessions() throws Exception {
         broker.createQueue("q", "q");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         CountDownLatch woken = wakeUp(session);
-        CompletableFuture<Delivery> waiting = CompletableFuture.supplyAsync(() -> session.receive(TOO_LATE));
+        CompletableFuture<Delivery> waiting = CompletableFuture.supplyAsync(() -> receive(session, TOO_LATE));
 
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "q");
 
@@ -198,7 +202,7 @@ class QueueDeliveryTest {
         for (int i = 0; i < 30; i++) {
             broker.publish(priority("q", i * 7 % 10, i * 7 % 10 + "." + i));
         }
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
 
         List<String> received = broker.drain(session);
 
@@ -223,9 +227,9 @@ class QueueDeliveryTest {
         broker.publish(priority("q", 9, "a"));
         broker.publish(priority("q", 9, "b"));
         broker.publish(priority("q", 1, "c"));
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
 
-        session.release(next(session));
+        session.apply(next(session), DeliveryAction.FAIL);
         broker.awaitCommitter();
 
         assertThat(broker.drain(session)).containsExactly("a", "b", "c");
@@ -254,7 +258,7 @@ class QueueDeliveryTest {
     @Test
     void lastValueQueueReplacesAMessageInFlight() {
         broker.createQueue("q", queue().with(EndpointAttributes.MAX_SPOOL_USAGE, 0L), "q");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         broker.publish("q", "v1");
         Delivery old = next(session);
 
@@ -270,12 +274,12 @@ class QueueDeliveryTest {
     @Test
     void failingAReplacedLastValueDoesNotRedeliverIt() {
         broker.createQueue("q", queue().with(EndpointAttributes.MAX_SPOOL_USAGE, 0L), "q");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         broker.publish("q", "v1");
         Delivery old = next(session);
         broker.publish("q", "v2");
 
-        session.release(old);
+        session.apply(old, DeliveryAction.FAIL);
         broker.awaitCommitter();
 
         assertThat(broker.drain(session)).containsExactly("v2");
@@ -286,12 +290,12 @@ class QueueDeliveryTest {
     @Test
     void lastValueFailedAndReplacedInOneCommitIsNotRedelivered() {
         broker.createQueue("q", queue().with(EndpointAttributes.MAX_SPOOL_USAGE, 0L), "q");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         broker.publish("q", "v1");
         Delivery old = next(session);
         ScriptedStore.Gate gate = broker.holdCommitter();
 
-        session.release(old);
+        session.apply(old, DeliveryAction.FAIL);
         PendingOutcome newer = broker.vpn.submit(WorkUnit.publishing(message("q", "v2")));
         gate.open();
         newer.await().orThrow();
@@ -303,7 +307,7 @@ class QueueDeliveryTest {
     @Test
     void oneTransactionAcknowledgesTheOldLastValueAndPublishesTheNew() {
         broker.createQueue("q", queue().with(EndpointAttributes.MAX_SPOOL_USAGE, 0L), "q");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         broker.publish("q", "v1");
 
         broker.vpn
@@ -317,7 +321,7 @@ class QueueDeliveryTest {
     @Test
     void bindIsRejectedAtMaxBindCountUntilAFlowCloses() {
         broker.createQueue("q", queue().with(EndpointAttributes.MAX_BIND_COUNT, 2L), "q");
-        Flow first = broker.bind("q");
+        ConsumerFlow first = broker.bind("q");
         broker.bind("q");
 
         assertThatThrownBy(() -> broker.bind("q")).isInstanceOfSatisfying(BrokerException.class, refused -> {
@@ -331,19 +335,19 @@ class QueueDeliveryTest {
     @Test
     void disablingEgressPausesConsumersAndEnablingResumesThem() throws Exception {
         broker.createQueue("q", "q");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         broker.publish("q", "m1");
         Delivery before = next(session);
 
         broker.change("q", EndpointAttributes.EGRESS_ENABLED, false);
         broker.publish("q", "m2");
 
-        assertThat(session.receive(NOW)).isNull();
+        assertThat(receive(session, NOW)).isNull();
         broker.acknowledge(before);
         assertThatThrownBy(() -> broker.bind("q"))
                 .isInstanceOfSatisfying(
                         BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.EGRESS_DISABLED));
-        CompletableFuture<Delivery> paused = CompletableFuture.supplyAsync(() -> session.receive(TOO_LATE));
+        CompletableFuture<Delivery> paused = CompletableFuture.supplyAsync(() -> receive(session, TOO_LATE));
         broker.change("q", EndpointAttributes.EGRESS_ENABLED, true);
         assertThat(text(paused.get(SOON_SECONDS, TimeUnit.SECONDS))).isEqualTo("m2");
     }
@@ -351,8 +355,8 @@ class QueueDeliveryTest {
     @Test
     void anExclusiveQueueMadeNonExclusiveServesItsStandbys() {
         broker.createQueue("q", "q");
-        DeliverySession active = broker.consume("q");
-        DeliverySession standby = broker.consume("q");
+        ConsumerSession active = broker.consume("q");
+        ConsumerSession standby = broker.consume("q");
         broker.publish("q", "m1");
         broker.publish("q", "m2");
         next(active);
@@ -365,8 +369,8 @@ class QueueDeliveryTest {
     @Test
     void deletingAQueueEndsItsFlowsAndInvalidatesDeliveriesInFlight() {
         broker.createQueue("q", "q");
-        Flow flow = broker.bind("q");
-        DeliverySession session = flow.openSession();
+        ConsumerFlow flow = broker.bind("q");
+        ConsumerSession session = flow.openSession();
         broker.publish("q", "m1");
         broker.publish("q", "m2");
         Delivery acked = next(session);
@@ -374,11 +378,11 @@ class QueueDeliveryTest {
 
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "q");
 
-        assertThat(flow.endReason()).contains("queue 'q' was deleted");
+        assertThat(endReason(flow)).contains("queue 'q' was deleted");
         assertThat(flow.isActive()).isFalse();
-        assertThat(session.receive(NOW)).isNull();
+        assertThat(receive(session, NOW)).isNull();
         broker.acknowledge(acked);
-        session.release(released);
+        session.apply(released, DeliveryAction.FAIL);
         broker.createQueue("q", "q");
         assertThat(broker.spooled("q")).isZero();
         assertThat(nextText(broker.consume("q"))).isNull();

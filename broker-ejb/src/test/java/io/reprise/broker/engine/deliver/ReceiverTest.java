@@ -2,11 +2,11 @@ package io.reprise.broker.engine.deliver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.Consumers;
 import io.reprise.broker.engine.fixture.ReceiverFixture;
 import io.reprise.broker.engine.fixture.RecordingHandler;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.consumer.Outcome;
-import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
@@ -14,6 +14,8 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.Publisher;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.QueuedPublisher;
+import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -22,8 +24,8 @@ import org.junit.jupiter.api.Test;
 class ReceiverTest extends ReceiverFixture {
     private final RecordingHandler handler = new RecordingHandler();
 
-    private Receiver open(RecordingHandler to, int credit) {
-        Receiver receiver = Receiver.open(broker.vpn(), bind("q"), tasks, to);
+    private CreditReceiver open(RecordingHandler to, int credit) {
+        CreditReceiver receiver = Consumers.openReceiver(broker.vpn(), bind("q"), tasks, to);
         receiver.addCredit(credit);
         run();
         return receiver;
@@ -31,13 +33,13 @@ class ReceiverTest extends ReceiverFixture {
 
     @Test
     void deliversOneMessagePerCredit() {
-        Receiver receiver = open(handler, 2);
+        CreditReceiver receiver = open(handler, 2);
         publish("q", "a", "b", "c");
         run();
         assertThat(handler.received()).containsExactly("a:1", "b:1");
 
         receiver.addCredit(5);
-        receiver.drain();
+        receiver.drain(handler.drains::add);
         run();
 
         assertThat(handler.received()).containsExactly("a:1", "b:1", "c:1");
@@ -48,7 +50,7 @@ class ReceiverTest extends ReceiverFixture {
     @Test
     void settlesByToken() {
         publish("q", "accept", "release", "fail", "reject", "unseen");
-        Receiver receiver = open(handler, 5);
+        CreditReceiver receiver = open(handler, 5);
 
         for (Outcome outcome : Outcome.values()) {
             long token = handler.token(outcome.ordinal());
@@ -73,7 +75,7 @@ class ReceiverTest extends ReceiverFixture {
 
     @Test
     void passesItsWakeUpOnWhenItsCreditWasRevoked() {
-        Receiver first = open(new RecordingHandler(), 1);
+        CreditReceiver first = open(new RecordingHandler(), 1);
         open(handler, 1);
         assertThat(first.revokeCredit()).isOne();
 
@@ -85,7 +87,7 @@ class ReceiverTest extends ReceiverFixture {
 
     @Test
     void reportsTheEndOnceEvenWithoutCredit() {
-        Receiver receiver = open(handler, 0);
+        CreditReceiver receiver = open(handler, 0);
 
         broker.administration().deleteEndpoint(EndpointKind.QUEUE, "q");
         run();
@@ -98,7 +100,7 @@ class ReceiverTest extends ReceiverFixture {
 
     @Test
     void publisherKeepsOrderAndSignalsWhenItHasCapacityAgain() {
-        Publisher publisher = broker.vpn().openPublisher(tasks);
+        Publisher publisher = new QueuedPublisher(broker.vpn(), tasks);
         AtomicInteger signals = new AtomicInteger();
         PendingOutcome large = publisher.submit(WorkUnit.publishing(TestVpn.message("q", "x".repeat(300_000))));
         PendingOutcome small = publisher.submit(WorkUnit.publishing(TestVpn.message("q", "y")));
@@ -115,7 +117,7 @@ class ReceiverTest extends ReceiverFixture {
 
     @Test
     void aPublisherRejectsWorkWhenItsExecutorHasStopped() {
-        Publisher publisher = broker.vpn().openPublisher(task -> {
+        Publisher publisher = new QueuedPublisher(broker.vpn(), task -> {
             throw new RejectedExecutionException();
         });
 
@@ -129,9 +131,9 @@ class ReceiverTest extends ReceiverFixture {
     @Test
     void aRemoteConsumerKeepsItsTurnThroughAnEmptyDrain() {
         RecordingHandler other = new RecordingHandler();
-        Receiver first = broker.vpn().openRemoteConnection(tasks).attach(bind("q"), handler);
-        Receiver second = broker.vpn().openRemoteConnection(tasks).attach(bind("q"), other);
-        for (Receiver receiver : List.of(first, second)) {
+        CreditReceiver first = broker.vpn().openRemoteConnection(tasks).attach(bind("q"), handler);
+        CreditReceiver second = broker.vpn().openRemoteConnection(tasks).attach(bind("q"), other);
+        for (CreditReceiver receiver : List.of(first, second)) {
             receiver.addCredit(10);
             run();
         }
@@ -139,7 +141,7 @@ class ReceiverTest extends ReceiverFixture {
         run();
         first.settle(handler.token(0), Outcome.ACCEPT).await().orThrow();
 
-        second.drain();
+        second.drain(unused -> {});
         run();
         second.addCredit(10);
         run();

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
+import static io.reprise.broker.engine.fixture.Consumers.receiveNow;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.nextText;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
@@ -12,8 +14,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -24,6 +24,9 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -66,12 +69,12 @@ class SelectorDeliveryTest {
         broker.close();
     }
 
-    private Flow bind(String selector) {
-        return broker.vpn.bind(
+    private ConsumerFlow bind(String selector) {
+        return broker.bind(
                 new BindRequest(EndpointKind.QUEUE, "q", "test", selector, Prefetch.INHERIT, RedeliveryOverride.NONE));
     }
 
-    private DeliverySession consume(String selector) {
+    private ConsumerSession consume(String selector) {
         return bind(selector).openSession();
     }
 
@@ -93,9 +96,9 @@ class SelectorDeliveryTest {
         publish("green", "g1");
         publish("red", "r2");
         publish("blue", "b2");
-        DeliverySession red = consume("colour = 'red'");
-        DeliverySession blue = consume("colour = 'blue'");
-        DeliverySession all = consume("");
+        ConsumerSession red = consume("colour = 'red'");
+        ConsumerSession blue = consume("colour = 'blue'");
+        ConsumerSession all = consume("");
 
         assertThat(nextText(blue)).isEqualTo("b1");
         assertThat(broker.drain(red)).containsExactly("r1", "r2");
@@ -109,7 +112,7 @@ class SelectorDeliveryTest {
             publish("black", "x" + i);
         }
         publish("red", "r");
-        DeliverySession red = consume("colour = 'red'");
+        ConsumerSession red = consume("colour = 'red'");
 
         assertThat(broker.drain(red)).containsExactly("r");
         assertThat(broker.spooled("q")).isEqualTo(100);
@@ -120,8 +123,8 @@ class SelectorDeliveryTest {
     @Test
     void evaluatingASelectorDoesNotClaimTheMessage() throws Exception {
         publish("blue", "b1");
-        DeliverySession red = consume("colour = 'red'");
-        Future<Delivery> waiting = broker.inBackground(() -> red.receive(TOO_LATE));
+        ConsumerSession red = consume("colour = 'red'");
+        Future<Delivery> waiting = broker.inBackground(() -> receive(red, TOO_LATE));
 
         assertThat(broker.drain(consume(""))).containsExactly("b1");
         publish("red", "r1");
@@ -131,15 +134,15 @@ class SelectorDeliveryTest {
 
     @Test
     void wakeUpIsPassedOnWhenTheSelectorDoesNotMatch() throws Exception {
-        DeliverySession red = consume("colour = 'red'");
-        DeliverySession green = consume("colour = 'green'");
-        DeliverySession all = consume("");
+        ConsumerSession red = consume("colour = 'red'");
+        ConsumerSession green = consume("colour = 'green'");
+        ConsumerSession all = consume("");
         CountDownLatch taken = new CountDownLatch(1);
         receiveWhenSignalled(red);
         receiveWhenSignalled(green);
-        assertThat(all.receiveNow()).isNull();
+        assertThat(receiveNow(all)).isNull();
         all.whenAvailable(() -> {
-            if (all.receiveNow() != null) {
+            if (receiveNow(all) != null) {
                 taken.countDown();
             }
         });
@@ -149,9 +152,9 @@ class SelectorDeliveryTest {
         assertThat(taken.await(SOON_SECONDS, TimeUnit.SECONDS)).isTrue();
     }
 
-    private static void receiveWhenSignalled(DeliverySession session) {
-        assertThat(session.receiveNow()).isNull();
-        session.whenAvailable(session::receiveNow);
+    private static void receiveWhenSignalled(ConsumerSession session) {
+        assertThat(receiveNow(session)).isNull();
+        session.whenAvailable(() -> receiveNow(session));
     }
 
     @Test
@@ -159,12 +162,12 @@ class SelectorDeliveryTest {
         publish("red", "r1");
         publish("black", "x");
         publish("red", "r2");
-        DeliverySession red = consume("colour = 'red'");
-        DeliverySession all = consume("");
+        ConsumerSession red = consume("colour = 'red'");
+        ConsumerSession all = consume("");
         Delivery taken = next(all);
         assertThat(nextText(red)).isEqualTo("r2");
 
-        all.giveBack(taken);
+        all.apply(taken, DeliveryAction.RELEASE);
         broker.awaitCommitter(); // the return may need a commit before the message is offered again
 
         assertThat(nextText(red)).isEqualTo("r1");
@@ -175,10 +178,10 @@ class SelectorDeliveryTest {
         for (int i = 1; i <= 5; i++) {
             publish(i == 3 ? "red" : "blue", "m" + i);
         }
-        DeliverySession all = consume("");
+        ConsumerSession all = consume("");
         assertThat(nextText(all)).isEqualTo("m1");
 
-        Flow red = bind("colour = 'red'");
+        ConsumerFlow red = bind("colour = 'red'");
         assertThat(nextText(red.openSession())).isEqualTo("m3");
         red.close();
 
@@ -190,11 +193,11 @@ class SelectorDeliveryTest {
     void failedMessageIsEvaluatedWithItsNewDeliveryCount() {
         publish("red", "r1");
         publish("red", "r2");
-        DeliverySession first = consume("JMSXDeliveryCount = 1");
-        DeliverySession again = consume("JMSXDeliveryCount > 1");
+        ConsumerSession first = consume("JMSXDeliveryCount = 1");
+        ConsumerSession again = consume("JMSXDeliveryCount > 1");
         assertThat(nextText(again)).isNull();
 
-        first.release(next(first));
+        first.apply(next(first), DeliveryAction.FAIL);
         broker.awaitCommitter();
 
         assertThat(broker.drain(first)).containsExactly("r2");
@@ -221,9 +224,9 @@ class SelectorDeliveryTest {
         broker.change("q", EndpointAttributes.ACCESS_TYPE, AccessType.EXCLUSIVE);
         publish("red", "r");
         publish("blue", "b");
-        Flow red = bind("colour = 'red'");
-        DeliverySession redSession = red.openSession();
-        DeliverySession blue = consume("colour = 'blue'");
+        ConsumerFlow red = bind("colour = 'red'");
+        ConsumerSession redSession = red.openSession();
+        ConsumerSession blue = consume("colour = 'blue'");
 
         assertThat(nextText(blue)).isNull();
         assertThat(broker.drain(redSession)).containsExactly("r");
@@ -254,7 +257,7 @@ class SelectorDeliveryTest {
                 unit = new WorkUnit();
             }
         }
-        DeliverySession red = consume("colour = 'red'");
+        ConsumerSession red = consume("colour = 'red'");
         assertThat(nextText(red)).isNull();
         AtomicInteger reads = new AtomicInteger();
         broker.script.onRead(reads::incrementAndGet);
@@ -271,10 +274,10 @@ class SelectorDeliveryTest {
     void messageIsEvaluatedAgainAfterAFailedRead() {
         publish("red", "r1");
         broker = broker.restarted();
-        DeliverySession red = consume("colour = 'red'");
+        ConsumerSession red = consume("colour = 'red'");
         broker.script.failNextRead();
 
-        assertThatThrownBy(red::receiveNow)
+        assertThatThrownBy(() -> receiveNow(red))
                 .isInstanceOfSatisfying(
                         BrokerException.class,
                         refused -> assertThat(refused.code()).isEqualTo(ErrorCode.DATABASE_UNAVAILABLE));
@@ -333,8 +336,8 @@ class SelectorDeliveryTest {
         return TestVpn.topicEndpoint().with(EndpointAttributes.SELECTOR, selector);
     }
 
-    private Flow bindTopicEndpoint(String name) {
-        return broker.vpn.bind(new BindRequest(EndpointKind.TOPIC_ENDPOINT, name, "test"));
+    private ConsumerFlow bindTopicEndpoint(String name) {
+        return broker.bind(new BindRequest(EndpointKind.TOPIC_ENDPOINT, name, "test"));
     }
 
     /** Sessions with and without selectors fail, release and close at random, on several threads. */
@@ -375,10 +378,10 @@ class SelectorDeliveryTest {
 
     private boolean consumeAll(
             List<String> selectors, Random random, Map<Long, Boolean> inFlight, AtomicInteger done, int messages) {
-        Flow flow = bind(selectors.get(random.nextInt(selectors.size())));
-        DeliverySession session = flow.openSession();
+        ConsumerFlow flow = bind(selectors.get(random.nextInt(selectors.size())));
+        ConsumerSession session = flow.openSession();
         while (done.get() < messages) {
-            Delivery delivery = session.receive(Duration.ofMillis(5));
+            Delivery delivery = receive(session, Duration.ofMillis(5));
             if (delivery != null) {
                 assertThat(inFlight.putIfAbsent(delivery.msgId(), true)).isNull();
                 settle(session, delivery, random, inFlight, done);
@@ -396,7 +399,7 @@ class SelectorDeliveryTest {
     }
 
     private void settle(
-            DeliverySession session,
+            ConsumerSession session,
             Delivery delivery,
             Random random,
             Map<Long, Boolean> inFlight,
@@ -404,11 +407,11 @@ class SelectorDeliveryTest {
         switch (random.nextInt(6)) {
             case 0 -> {
                 inFlight.remove(delivery.msgId());
-                session.release(delivery);
+                session.apply(delivery, DeliveryAction.FAIL);
             }
             case 1 -> {
                 inFlight.remove(delivery.msgId());
-                session.giveBack(delivery);
+                session.apply(delivery, DeliveryAction.RELEASE);
             }
             default -> {
                 broker.acknowledge(delivery);
@@ -421,14 +424,14 @@ class SelectorDeliveryTest {
     @Test
     void blockedSessionsAreWokenForEveryMatchingMessage() throws Exception {
         int messages = 2_000;
-        Flow red = bind("colour = 'red'");
-        Flow blue = bind("colour = 'blue'");
+        ConsumerFlow red = bind("colour = 'red'");
+        ConsumerFlow blue = bind("colour = 'blue'");
         AtomicInteger reds = new AtomicInteger();
         AtomicInteger blues = new AtomicInteger();
         List<Future<Boolean>> running = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
-            DeliverySession redSession = red.openSession();
-            DeliverySession blueSession = blue.openSession();
+            ConsumerSession redSession = red.openSession();
+            ConsumerSession blueSession = blue.openSession();
             running.add(broker.inBackground(() -> takeAll(red, redSession, reds, messages)));
             running.add(broker.inBackground(() -> takeAll(blue, blueSession, blues, messages)));
         }
@@ -444,9 +447,9 @@ class SelectorDeliveryTest {
         assertThat(blues.get()).isEqualTo(messages);
     }
 
-    private boolean takeAll(Flow flow, DeliverySession session, AtomicInteger count, int messages) {
+    private boolean takeAll(ConsumerFlow flow, ConsumerSession session, AtomicInteger count, int messages) {
         while (count.get() < messages) {
-            Delivery delivery = session.receive(Duration.ofMinutes(1));
+            Delivery delivery = receive(session, Duration.ofMinutes(1));
             if (delivery == null) {
                 return count.get() == messages;
             }

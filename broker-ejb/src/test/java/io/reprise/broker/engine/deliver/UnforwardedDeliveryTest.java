@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.spi.consumer.ConnectionEnd;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
@@ -25,7 +24,7 @@ class UnforwardedDeliveryTest {
             broker.publish("t", "only taken").orThrow();
             Set<Long> forwarded = new HashSet<>();
             EngineConnection connection = new EngineConnection(forwarded::contains);
-            ConsumerFlow flow = broker.bindFlow("q");
+            ConsumerFlow flow = broker.bind("q");
             ConsumerSession link = connection.openSession(flow);
             forwarded.add(Objects.requireNonNull(link.take(TestVpn.NOW)).token());
             assertThat(link.take(TestVpn.NOW)).isNotNull();
@@ -33,7 +32,7 @@ class UnforwardedDeliveryTest {
             connection.end(how);
             flow.close();
 
-            DeliverySession successor = broker.consume("q");
+            ConsumerSession successor = broker.consume("q");
             assertThat(TestVpn.next(successor))
                     .returns("forwarded", TestVpn::text)
                     .returns(true, Delivery::doubted);

@@ -6,7 +6,6 @@ import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.erasure.ErasureCriteria;
 import io.reprise.broker.model.erasure.ErasureState;
@@ -15,6 +14,7 @@ import io.reprise.broker.model.erasure.Erasures;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
@@ -89,7 +89,7 @@ abstract class ErasureFixture {
 
     List<String> drain(String queue) {
         try (var flow = broker.bind(queue);
-                DeliverySession session = flow.openSession()) {
+                ConsumerSession session = flow.openSession()) {
             return broker.drain(session);
         }
     }

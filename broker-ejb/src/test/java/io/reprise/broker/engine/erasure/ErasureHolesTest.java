@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.erasure;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -7,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import io.reprise.broker.engine.fixture.TableClient;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.live.LiveEvent;
@@ -27,11 +27,12 @@ import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
-import io.reprise.broker.model.replay.Replays;
 import io.reprise.broker.model.replay.RestorePointRequest;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.testing.SubscriberTable;
 import io.reprise.broker.model.testing.SubscriberTable.Rules;
 import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.vpn.Replay;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -44,22 +45,26 @@ import org.junit.jupiter.api.Test;
 class ErasureHolesTest extends ErasureFixture {
     private static final ReplayRequest WHOLE_LOG = ReplayRequest.from(new ReplayStart.Beginning());
 
-    private Replays replays() {
-        return broker.administration.replays();
+    private Replay replays() {
+        return broker.replay();
     }
 
     private void assertReplays(ReplayRequest request, int kept, int skipped) {
-        assertThat(replays().preview(EndpointKind.QUEUE, "q", request).matchingMsgs())
+        assertThat(replays()
+                        .preview(MANAGEMENT, EndpointKind.QUEUE, "q", request)
+                        .matchingMsgs())
                 .isEqualTo(kept);
-        replays().start(EndpointKind.QUEUE, "q", request);
-        DeliverySession session = broker.consume("q");
+        replays().start(MANAGEMENT, EndpointKind.QUEUE, "q", request);
+        ConsumerSession session = broker.consume("q");
         for (int i = 0; i < kept; i++) {
             Delivery delivery = TestVpn.next(session);
             assertThat(TestVpn.text(delivery)).isEqualTo(KEPT);
             broker.acknowledge(delivery);
         }
-        await().until(() -> replays().status(EndpointKind.QUEUE, "q").state() == ReplayState.COMPLETE);
-        assertThat(replays().status(EndpointKind.QUEUE, "q").skippedMsgs()).isEqualTo(skipped);
+        await().until(() ->
+                replays().status(MANAGEMENT, EndpointKind.QUEUE, "q").state() == ReplayState.COMPLETE);
+        assertThat(replays().status(MANAGEMENT, EndpointKind.QUEUE, "q").skippedMsgs())
+                .isEqualTo(skipped);
     }
 
     @Test
@@ -100,6 +105,7 @@ class ErasureHolesTest extends ErasureFixture {
         publishBoth("t");
         replays()
                 .start(
+                        MANAGEMENT,
                         EndpointKind.QUEUE,
                         "q",
                         new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 1));
@@ -109,7 +115,7 @@ class ErasureHolesTest extends ErasureFixture {
         assertThat(places(erase(CUSTOMER))).containsEntry("setAside", 2L);
 
         assertGone();
-        replays().cancel(EndpointKind.QUEUE, "q");
+        replays().cancel(MANAGEMENT, EndpointKind.QUEUE, "q");
         assertThat(drain("q")).containsExactly(KEPT, KEPT, KEPT);
         assertThat(broker.queueStatistics("q").spooledBytes()).isZero();
     }

@@ -9,7 +9,6 @@ import io.reprise.broker.engine.store.InMemoryVpnStore.Fault;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.erasure.ErasureCriteria;
 import io.reprise.broker.model.erasure.ErasureState;
@@ -20,6 +19,7 @@ import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.SlotLease;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
@@ -48,7 +48,7 @@ class ErasureJobTest extends ErasureFixture {
     @Test
     void messageInFlightIsErasedWhenItsAttemptFails() {
         publishBoth("t");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery delivery = TestVpn.next(session);
         String id = start(CUSTOMER);
         assertWaits(id, "message 1 on queue 'q', which is in flight");
@@ -140,14 +140,14 @@ class ErasureJobTest extends ErasureFixture {
 
     @Test
     void unitInASlotIsErasedAfterItsFold() {
-        SlotLease lease = broker.spi().leaseSlot(both("t", UnaryOperator.identity()));
+        SlotLease lease = broker.vpn.leaseSlot(both("t", UnaryOperator.identity()));
         InMemorySlots slots = broker.rows().slotTable();
         slots.write(lease);
         String id = start(CUSTOMER);
         assertWaits(id, "shared transaction in slot");
 
         slots.commit(lease);
-        broker.spi().completeSlot(lease.id(), true).await().orThrow();
+        broker.vpn.completeSlot(lease.id(), true).await().orThrow();
         complete(id);
 
         assertGone();

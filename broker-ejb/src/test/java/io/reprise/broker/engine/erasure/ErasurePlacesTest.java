@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.fixture.LargeMessages;
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.erasure.ErasureCriteria;
 import io.reprise.broker.model.erasure.ErasureView;
@@ -17,6 +16,7 @@ import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.session.SessionChange;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.mqtt.MessageRecords;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.Collections;
@@ -59,7 +59,7 @@ class ErasurePlacesTest extends ErasureFixture {
     void idOfADeadLetterErasesItsOriginalAndItsExceptions() {
         broker.change("q", EndpointAttributes.MAX_REDELIVERY, 1L);
         publishBoth("t");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         fail(TestVpn.next(session));
         fail(TestVpn.next(session));
         assertThat(isStored("Cannot bill " + GONE)).isTrue();
@@ -75,7 +75,7 @@ class ErasurePlacesTest extends ErasureFixture {
     @Test
     void largeBodyIsDeleted() {
         broker.publish(LargeMessages.upload(
-                        broker.spi(),
+                        broker.vpn,
                         of(GONE, TopicName.QUEUE_PREFIX + "q")
                                 .bytes(new byte[0])
                                 .build(),

@@ -7,15 +7,15 @@ import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.history.MessageEvent;
 import io.reprise.broker.model.history.MessageHistoryQuery;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.search.MessageSearch;
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.topic.TopicName;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +32,7 @@ class ClusterHistoryTest {
                     .named("shop")
                     .commit(WorkUnit.publishing(HistoryFixture.order("a").build()))
                     .orThrow();
-            try (Flow flow = second.vpn().bind(new BindRequest(EndpointKind.QUEUE, "q", "billing"))) {
+            try (ConsumerFlow flow = second.bind(new BindRequest(EndpointKind.QUEUE, "q", "billing"))) {
                 Delivery delivery = TestVpn.next(flow.openSession());
                 delivery.recordFailure(new DeliveryFailure("Offline", ""));
                 second.vpn().fail(delivery).await().orThrow();
@@ -40,7 +40,7 @@ class ClusterHistoryTest {
 
             cluster.handOver("default", second);
 
-            VpnAdministration remote = first.administration();
+            AdministrationSpi remote = first.administration();
             assertThat(remote.testRoute(TopicName.of("t"))).hasSize(1);
             assertThat(remote.messages(EndpointKind.QUEUE, "q")
                             .search(new MessageSearch("JMSCorrelationID = 'a'", 0, 10, TestVpn.SOON))

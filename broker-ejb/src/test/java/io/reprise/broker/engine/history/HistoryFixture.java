@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.history.MessageEvent;
 import io.reprise.broker.model.history.MessageHistory;
@@ -13,6 +12,7 @@ import io.reprise.broker.model.history.MessageHistoryQuery;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +55,7 @@ abstract class HistoryFixture {
 
     void fail(String queue, String text) {
         try (var flow = broker.bind(queue);
-                DeliverySession session = flow.openSession()) {
+                ConsumerSession session = flow.openSession()) {
             Delivery delivery = TestVpn.next(session);
             if (!text.isEmpty()) {
                 delivery.recordFailure(new DeliveryFailure("shop.Offline", text));
@@ -66,7 +66,7 @@ abstract class HistoryFixture {
 
     void consumeAll(String queue) {
         try (var flow = broker.bind(queue);
-                DeliverySession session = flow.openSession()) {
+                ConsumerSession session = flow.openSession()) {
             assertThat(broker.drain(session)).isNotEmpty();
         }
     }

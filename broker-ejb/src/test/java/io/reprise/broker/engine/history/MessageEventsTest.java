@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.history;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.ScriptedStore;
@@ -7,7 +8,6 @@ import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -27,8 +27,9 @@ import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
-import io.reprise.broker.model.replay.Replays;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Replay;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,7 @@ class MessageEventsTest extends HistoryFixture {
     @Test
     void followsAMessageThroughFailuresDeadLetteringAndRetry() {
         broker.connect(new ClientIdentity("alice", ClientIdentity.IN_SERVER, true))
+                .vpn()
                 .named("shop")
                 .commit(WorkUnit.publishing(order("order-1").messageId("ID:m-1").build()))
                 .orThrow();
@@ -112,9 +114,9 @@ class MessageEventsTest extends HistoryFixture {
         Message duplicate = order("a").property(KeyProperties.DUPLICATE_ID, "d").build();
         broker.publish(duplicate).orThrow();
 
-        broker.spi()
+        broker.vpn
                 .completeSlot(
-                        broker.spi().leaseSlot(WorkUnit.publishing(duplicate)).id(), true)
+                        broker.vpn.leaseSlot(WorkUnit.publishing(duplicate)).id(), true)
                 .await();
 
         assertThat(find(MessageHistoryQuery.correlationId("a")))
@@ -193,7 +195,7 @@ class MessageEventsTest extends HistoryFixture {
     @Test
     void recordsBothEndingsOfAnXaBranch() {
         publish(order("in"));
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         broker.vpn
                 .prepare(
                         BRANCH,
@@ -233,10 +235,10 @@ class MessageEventsTest extends HistoryFixture {
         publish(order("unlogged"));
         broker.administration.createReplayLog("all", LOG);
         publish(order("logged"));
-        Replays replays = broker.administration.replays();
+        Replay replays = broker.replay();
 
         replay(replays);
-        replays.cancel(EndpointKind.QUEUE, "q");
+        replays.cancel(MANAGEMENT, EndpointKind.QUEUE, "q");
         replay(replays);
         consumeAll("q");
         awaitReplay(replays, ReplayState.COMPLETE);
@@ -255,9 +257,10 @@ class MessageEventsTest extends HistoryFixture {
     void aReplayThatKeepsTheBacklogDiscardsNothing() {
         publish(order("waiting"));
         broker.administration.createReplayLog("all", LOG);
-        Replays replays = broker.administration.replays();
+        Replay replays = broker.replay();
 
         replays.start(
+                MANAGEMENT,
                 EndpointKind.QUEUE,
                 "q",
                 new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 0, "", true));
@@ -266,15 +269,15 @@ class MessageEventsTest extends HistoryFixture {
         assertThat(story("waiting")).endsWith("Queued on queue 'q' as message 1: the replay keeps the backlog");
     }
 
-    private void replay(Replays replays) {
-        replays.start(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+    private void replay(Replay replays) {
+        replays.start(MANAGEMENT, EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
         awaitReplay(replays, ReplayState.PENDING_COMPLETE);
     }
 
-    private void awaitReplay(Replays replays, ReplayState state) {
+    private void awaitReplay(Replay replays, ReplayState state) {
         Awaitility.await().pollInSameThread().pollInterval(Duration.ofMillis(5)).until(() -> {
             broker.backgroundTasks.runAll();
-            return replays.status(EndpointKind.QUEUE, "q").state() == state;
+            return replays.status(MANAGEMENT, EndpointKind.QUEUE, "q").state() == state;
         });
     }
 

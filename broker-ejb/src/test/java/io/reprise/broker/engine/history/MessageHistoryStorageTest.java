@@ -7,13 +7,13 @@ import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.store.InMemoryVpnStore.Call;
 import io.reprise.broker.engine.store.InMemoryVpnStore.Fault;
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.history.MessageHistory;
 import io.reprise.broker.model.history.MessageHistoryPage;
 import io.reprise.broker.model.history.MessageHistoryQuery;
 import io.reprise.broker.model.history.MessageHistoryQuery.Key;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.store.MessageHistoryBlock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -178,7 +178,7 @@ class MessageHistoryStorageTest extends HistoryFixture {
     void aConsumedMessageTakesTheDocumentedSpace(int messagesPerBlock, int minBytes, int maxBytes) {
         int count = 200;
         try (var flow = broker.bind("q");
-                DeliverySession session = flow.openSession()) {
+                ConsumerSession session = flow.openSession()) {
             for (int n = 1; n <= count; n++) {
                 publish(order(UUID.randomUUID().toString()).messageId("ID:" + UUID.randomUUID()));
                 broker.acknowledge(TestVpn.next(session));

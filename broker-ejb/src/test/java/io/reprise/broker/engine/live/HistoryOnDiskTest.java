@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.maintenance.Storage;
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveRequest;
@@ -14,6 +13,7 @@ import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.settings.Attribute;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.nio.charset.StandardCharsets;
@@ -143,7 +143,7 @@ class HistoryOnDiskTest {
         for (int i = 0; i < 5; i++) {
             publish(QUEUE, LARGE);
         }
-        try (Flow flow = broker.bind("q")) {
+        try (ConsumerFlow flow = broker.bind("q")) {
             broker.drain(flow.openSession());
         }
     }

@@ -245,7 +245,7 @@ public class LiveTimingTest {
     void aTemporaryTopicKeepsNothingAndDoesNotDisturbRecovery() {
         publish(retained("first"));
         TopicName temporary = TopicName.of(
-                engine.vpn().createTemporary(new TemporaryRequest.Topic()).name());
+                engine.createTemporary(new TemporaryRequest.Topic()).name());
         publish(Message.to(temporary).text("reply").retained(true));
         publish(Message.to(temporary).text("reply").retained(true).deliveryMode(DeliveryMode.DIRECT));
 

@@ -1,11 +1,11 @@
 package io.reprise.broker.engine.live;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.management.PromotionPolicy;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
@@ -13,6 +13,7 @@ import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -140,15 +141,15 @@ class PromotionRaceTest {
     /** Checks that each publisher's messages arrive in order. */
     private void assertOrder() {
         Map<String, Integer> last = new HashMap<>();
-        DeliverySession session = vpn.consume("q");
-        Delivery next = session.receive(TestVpn.NOW);
+        ConsumerSession session = vpn.consume("q");
+        Delivery next = receive(session, TestVpn.NOW);
         while (next != null) {
             int number =
                     (int) Objects.requireNonNull(next.message().properties().get("number"));
             Integer before = last.put(next.message().topic().text(), number);
             assertThat(before == null ? -1 : before).isLessThan(number);
             vpn.acknowledge(next);
-            next = session.receive(TestVpn.NOW);
+            next = receive(session, TestVpn.NOW);
         }
         assertThat(last).containsKeys("flood/100", "flood/101").hasSizeGreaterThan(2);
     }

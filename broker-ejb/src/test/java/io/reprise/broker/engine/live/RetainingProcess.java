@@ -8,9 +8,9 @@ import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.testing.Seeds;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -91,7 +91,7 @@ final class RetainingProcess implements AutoCloseable {
         }
     }
 
-    private static void publish(MessageVpn vpn, Publisher publisher, int from, FileOutputStream events) {
+    private static void publish(VpnSpi vpn, Publisher publisher, int from, FileOutputStream events) {
         Random random = new Random(Seeds.seed() + 31L * from + publisher.name().hashCode());
         Map<String, Integer> numbers = new ConcurrentHashMap<>();
         for (int sent = 1; true; sent++) {

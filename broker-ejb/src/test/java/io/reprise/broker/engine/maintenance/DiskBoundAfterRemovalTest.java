@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.maintenance;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -97,9 +98,8 @@ class DiskBoundAfterRemovalTest extends DiskBoundFixture {
     void replayedCopiesAndTheirDeletedLog(int size) {
         broker.administration.createReplayLog("log", replayLog());
         commitWithNotes(i -> WorkUnit.publishing(large("documents", size).build()));
-        broker.administration
-                .replays()
-                .start(EndpointKind.QUEUE, "documents", ReplayRequest.from(new ReplayStart.Beginning()));
+        broker.replay()
+                .start(MANAGEMENT, EndpointKind.QUEUE, "documents", ReplayRequest.from(new ReplayStart.Beginning()));
         Storage.assertBound(broker);
 
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "documents", -1);

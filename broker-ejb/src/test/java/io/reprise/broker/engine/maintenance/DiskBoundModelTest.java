@@ -8,8 +8,6 @@ import io.reprise.broker.engine.store.InMemoryVpnStore.Call;
 import io.reprise.broker.engine.store.InMemoryVpnStore.Fault;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
@@ -20,6 +18,9 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.testing.Seeds;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
@@ -153,8 +154,8 @@ class DiskBoundModelTest {
     /** Reads the whole queue, and acknowledges a share of it. */
     private void consume(String queue, double share) {
         List<Long> backlog = requireNonNull(backlogs.get(queue));
-        try (Flow flow = broker.bind(queue)) {
-            DeliverySession session = flow.openSession();
+        try (ConsumerFlow flow = broker.bind(queue)) {
+            ConsumerSession session = flow.openSession();
             List<Delivery> kept = new ArrayList<>();
             for (Long msgId : List.copyOf(backlog)) {
                 Delivery delivery = TestVpn.next(session);
@@ -167,7 +168,7 @@ class DiskBoundModelTest {
                 }
             }
             assertThat(TestVpn.nextText(session)).isNull();
-            kept.forEach(session::giveBack);
+            kept.forEach(each -> session.apply(each, DeliveryAction.RELEASE));
         }
     }
 

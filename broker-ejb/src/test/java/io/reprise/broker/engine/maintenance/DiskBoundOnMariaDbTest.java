@@ -12,8 +12,8 @@ import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.it.process.InteractiveProcess;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -132,7 +132,7 @@ class DiskBoundOnMariaDbTest {
     private static void leaveNotes(TestBroker broker, int transactions, String note) {
         broker.createQueue("documents");
         broker.createQueue("notes");
-        DeliverySession session = broker.consume("documents");
+        ConsumerSession session = broker.consume("documents");
         WorkUnit acknowledgements = new WorkUnit();
         for (int i = 0; i < transactions; i++) {
             broker.vpn
@@ -145,14 +145,14 @@ class DiskBoundOnMariaDbTest {
 
     private static void passThrough(TestBroker broker, int messages, String text) {
         broker.createQueue("documents");
-        DeliverySession session = broker.consume("documents");
+        ConsumerSession session = broker.consume("documents");
         for (int i = 0; i < messages; i++) {
             broker.vpn.commit(WorkUnit.publishing(message(DOCUMENTS, text))).orThrow();
             consume(broker, session, 1, text);
         }
     }
 
-    private static void consume(TestBroker broker, DeliverySession session, int messages, String text) {
+    private static void consume(TestBroker broker, ConsumerSession session, int messages, String text) {
         for (int i = 0; i < messages; i++) {
             Delivery delivery = next(session);
             assertThat(TestVpn.text(delivery).equals(text)).isTrue();

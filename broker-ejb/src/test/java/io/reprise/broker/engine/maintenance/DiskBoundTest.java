@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.maintenance;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
@@ -14,7 +15,6 @@ import io.reprise.broker.engine.store.DiskBound;
 import io.reprise.broker.engine.store.InMemoryVpnStore.Call;
 import io.reprise.broker.engine.store.InMemoryVpnStore.Fault;
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointMessages;
@@ -27,6 +27,7 @@ import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.store.Checkpoint;
 import io.reprise.broker.model.store.EntryBlock;
 import io.reprise.broker.model.store.LogEntry;
@@ -88,7 +89,7 @@ class DiskBoundTest extends DiskBoundFixture {
                 IntStream.range(0, 60).mapToObj(i -> i + "x".repeat(INLINE)).toList();
         texts.forEach(text -> unit.publish(message("documents", text)));
         broker.vpn.commit(unit).orThrow();
-        DeliverySession session = broker.consume("documents");
+        ConsumerSession session = broker.consume("documents");
 
         for (int i = 0; i < texts.size(); i++) {
             var delivery = next(session);
@@ -174,11 +175,9 @@ class DiskBoundTest extends DiskBoundFixture {
         assertBound();
 
         broker = broker.restarted();
-        broker.administration
-                .replays()
-                .start(EndpointKind.QUEUE, "notes", ReplayRequest.from(new ReplayStart.Beginning()));
+        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, "notes", ReplayRequest.from(new ReplayStart.Beginning()));
 
-        DeliverySession session = broker.consume("notes");
+        ConsumerSession session = broker.consume("notes");
         for (int i = 0; i < ROUNDS; i++) {
             var delivery = next(session);
             assertThat(TestVpn.text(delivery)).isEqualTo("note " + i);

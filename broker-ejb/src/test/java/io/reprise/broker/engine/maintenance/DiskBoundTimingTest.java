@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.store.DiskBound;
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.List;
@@ -65,7 +65,7 @@ class DiskBoundTimingTest {
     }
 
     private void passThrough(int documents, int sizeBytes, int pauseMillis, Message... companions) {
-        DeliverySession session = broker.consume("documents");
+        ConsumerSession session = broker.consume("documents");
         String text = "x".repeat(sizeBytes);
         for (int i = 0; i < documents; i++) {
             WorkUnit unit = WorkUnit.publishing(message(DOCUMENTS, text));

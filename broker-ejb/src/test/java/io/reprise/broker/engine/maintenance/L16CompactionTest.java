@@ -9,14 +9,15 @@ import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.store.LogEntry;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.ArrayList;
@@ -60,8 +61,8 @@ class L16CompactionTest {
         gate.open();
         pending.forEach(each -> each.await().orThrow());
         long commitNo = broker.lastCommitNo();
-        try (Flow flow = broker.bind("q")) {
-            DeliverySession session = flow.openSession();
+        try (ConsumerFlow flow = broker.bind("q")) {
+            ConsumerSession session = flow.openSession();
             List<Delivery> kept = new ArrayList<>();
             for (int i = 0; i < 40; i++) {
                 Delivery delivery = next(session);
@@ -71,7 +72,7 @@ class L16CompactionTest {
                     broker.acknowledge(delivery);
                 }
             }
-            kept.forEach(session::giveBack);
+            kept.forEach(each -> session.apply(each, DeliveryAction.RELEASE));
         }
         return commitNo;
     }
@@ -174,14 +175,14 @@ class L16CompactionTest {
         pending.add(broker.vpn.submit(WorkUnit.publishing(message("q", "x".repeat(400_000)))));
         gate.open();
         pending.forEach(each -> each.await().orThrow());
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery kept = next(session);
         broker.drain(session);
         writeBlockAndRunTasks();
         writeBlockAndRunTasks();
 
         assertThat(broker.script.uploads()).isZero();
-        session.giveBack(kept);
+        session.apply(kept, DeliveryAction.RELEASE);
         assertThat(TestVpn.text(next(session))).startsWith("0x");
     }
 

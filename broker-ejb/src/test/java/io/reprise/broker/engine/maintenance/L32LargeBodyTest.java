@@ -2,6 +2,7 @@ package io.reprise.broker.engine.maintenance;
 
 import static io.reprise.broker.engine.fixture.LargeMessages.CHUNKED;
 import static io.reprise.broker.engine.fixture.LargeMessages.verify;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,8 +11,6 @@ import io.reprise.broker.engine.state.OpenUploads;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -28,6 +27,7 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerHandler;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.model.spi.consumer.WaitPolicy;
 import io.reprise.broker.model.topic.TopicName;
@@ -65,7 +65,7 @@ class L32LargeBodyTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, LargeBody.CHUNK_BYTES, LargeBody.CHUNK_BYTES + 1, 2 * LargeBody.CHUNK_BYTES, CHUNKED})
     void survivesARestartAndIsDeletedAfterItsAcknowledgement(int length) {
-        LargeMessages.publish(broker.spi(), "q", length);
+        LargeMessages.publish(broker.vpn, "q", length);
         Storage.assertBound(broker);
         broker = broker.restarted();
         Storage.assertBound(broker);
@@ -76,7 +76,7 @@ class L32LargeBodyTest {
     @Test
     void countsTowardsTheQuota() {
         broker.change("q", EndpointAttributes.MAX_SPOOL_USAGE, 3L);
-        LargeMessages.publish(broker.spi(), "q", CHUNKED);
+        LargeMessages.publish(broker.vpn, "q", CHUNKED);
 
         assertRejected(WorkUnit.publishing(upload()), ErrorCode.QUEUE_QUOTA_EXCEEDED);
         assertStoredChunks(CHUNKED);
@@ -91,7 +91,7 @@ class L32LargeBodyTest {
         broker.vpn
                 .commit(WorkUnit.publishing(filler)
                         .publish(upload())
-                        .publish(LargeMessages.upload(broker.spi(), "other", CHUNKED)))
+                        .publish(LargeMessages.upload(broker.vpn, "other", CHUNKED)))
                 .orThrow();
         Delivery inFlight = TestVpn.next(broker.consume("q"));
 
@@ -142,13 +142,13 @@ class L32LargeBodyTest {
     void isRedeliveredDeadLetteredAndRetriedAboveTheDefaultMessageSize() {
         int length = 11_000_000;
         broker.change("q", EndpointAttributes.MAX_REDELIVERY, 2L);
-        LargeMessages.publish(broker.spi(), "q", length);
-        try (Flow flow = broker.bind("q")) {
-            DeliverySession session = flow.openSession();
+        LargeMessages.publish(broker.vpn, "q", length);
+        try (ConsumerFlow flow = broker.bind("q")) {
+            ConsumerSession session = flow.openSession();
             for (int attempt = 1; attempt <= 2; attempt++) {
                 Delivery delivery = TestVpn.next(session);
                 assertThat(verify(delivery.message().openBody())).isEqualTo(length);
-                broker.spi().fail(delivery).await().orThrow();
+                broker.vpn.fail(delivery).await().orThrow();
             }
         }
 
@@ -165,11 +165,11 @@ class L32LargeBodyTest {
                 "log",
                 ReplayLogSettings.DEFAULTS.with(
                         Map.of("maxSpoolUsage", 100, "ingressEnabled", true, "egressEnabled", true)));
-        LargeMessages.publish(broker.spi(), "q", CHUNKED);
+        LargeMessages.publish(broker.vpn, "q", CHUNKED);
         consume("q", CHUNKED);
         assertStoredChunks(CHUNKED);
 
-        broker.administration.replays().start(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
         assertStoredChunks(CHUNKED);
         consume("q", CHUNKED);
 
@@ -179,8 +179,8 @@ class L32LargeBodyTest {
 
     @Test
     void isCopiedWhenAConsumerSendsItOn() {
-        LargeMessages.publish(broker.spi(), "q", CHUNKED);
-        try (Flow flow = broker.bind("q")) {
+        LargeMessages.publish(broker.vpn, "q", CHUNKED);
+        try (ConsumerFlow flow = broker.bind("q")) {
             Delivery delivery = TestVpn.next(flow.openSession());
             broker.vpn
                     .commit(WorkUnit.acknowledging(delivery).publish(delivery.message()))
@@ -198,7 +198,7 @@ class L32LargeBodyTest {
                 .publisher(new PublisherStamp("p", 1))
                 .build();
         for (int i = 0; i < 2; i++) {
-            broker.publish(LargeMessages.upload(broker.spi(), headers, CHUNKED)).orThrow();
+            broker.publish(LargeMessages.upload(broker.vpn, headers, CHUNKED)).orThrow();
         }
 
         assertStoredChunks(CHUNKED);
@@ -212,10 +212,10 @@ class L32LargeBodyTest {
                 .property(key, "a")
                 .deliveryTimeMillis(key.equals(KeyProperties.SCHEDULE_KEY) ? broker.clock.millis() + 60_000 : 0)
                 .build();
-        broker.publish(LargeMessages.upload(broker.spi(), headers, CHUNKED)).orThrow();
+        broker.publish(LargeMessages.upload(broker.vpn, headers, CHUNKED)).orThrow();
 
         broker.vpn
-                .prepare(BRANCH, WorkUnit.publishing(LargeMessages.upload(broker.spi(), headers, CHUNKED)))
+                .prepare(BRANCH, WorkUnit.publishing(LargeMessages.upload(broker.vpn, headers, CHUNKED)))
                 .orThrow();
         broker.vpn.commitPrepared(BRANCH).orThrow();
 
@@ -229,7 +229,7 @@ class L32LargeBodyTest {
         broker.change("q", EndpointAttributes.LAST_VALUE_KEY, "symbol");
         Message headers =
                 Message.to(TopicName.queueTopic("q")).property("symbol", "a").build();
-        broker.publish(LargeMessages.upload(broker.spi(), headers, CHUNKED)).orThrow();
+        broker.publish(LargeMessages.upload(broker.vpn, headers, CHUNKED)).orThrow();
         Delivery running = TestVpn.next(broker.consume("q"));
 
         broker.publish(headers).orThrow();
@@ -243,7 +243,7 @@ class L32LargeBodyTest {
     @Test
     void isSharedWithACopyThatOutlivesTheOriginal() {
         broker.createQueue("copies");
-        LargeMessages.publish(broker.spi(), "q", CHUNKED);
+        LargeMessages.publish(broker.vpn, "q", CHUNKED);
         Delivery original = TestVpn.next(broker.consume("q"));
 
         broker.administration.messages(EndpointKind.QUEUE, "copies").copyFrom("q", original.replicationGroupMsgId());
@@ -295,7 +295,7 @@ class L32LargeBodyTest {
     @Test
     void endsEarlyAboveTheMessageSizeOfItsQueueOrTheQuotaOfItsVpn() {
         broker.change("q", EndpointAttributes.MAX_MSG_SIZE, 3_000_000L);
-        assertThatThrownBy(() -> LargeMessages.upload(broker.spi(), "q", Integer.MAX_VALUE))
+        assertThatThrownBy(() -> LargeMessages.upload(broker.vpn, "q", Integer.MAX_VALUE))
                 .hasMessageContaining("maxMsgSize=3000000");
 
         broker.administration.changeVpn(broker.administration.vpn().settings().with(Map.of("maxMsgSpoolUsage", 2)), -1);
@@ -327,8 +327,8 @@ class L32LargeBodyTest {
 
     @Test
     void thatCannotBeLoadedDuringAnOutageIsDeliveredAgainUncounted() throws Exception {
-        LargeMessages.publish(broker.spi(), "q", CHUNKED);
-        ConsumerFlow flow = broker.bindFlow("q");
+        LargeMessages.publish(broker.vpn, "q", CHUNKED);
+        ConsumerFlow flow = broker.bind("q");
         CompletableFuture<Delivery> loaded = new CompletableFuture<>();
         CompletableFuture<RuntimeException> error = new CompletableFuture<>();
         AtomicReference<CreditReceiver> receiver = new AtomicReference<>();
@@ -354,7 +354,7 @@ class L32LargeBodyTest {
             public void onEnd(FlowEnd end) {}
         };
         try (CreditReceiver opened = CreditReceiver.of(
-                broker.spi(), flow, flow.openSession(), ForkJoinPool.commonPool(), handler, WaitPolicy.NONE)) {
+                broker.vpn, flow, flow.openSession(), ForkJoinPool.commonPool(), handler, WaitPolicy.NONE)) {
             receiver.set(opened);
             opened.addCredit(1);
 
@@ -368,15 +368,15 @@ class L32LargeBodyTest {
     void forATopicIsKeptInOnePieceOrRefused() {
         Message headers = Message.to(TopicName.of("t")).build();
 
-        assertThat(LargeMessages.upload(broker.spi(), headers, CHUNKED).largeBody())
+        assertThat(LargeMessages.upload(broker.vpn, headers, CHUNKED).largeBody())
                 .isNull();
-        assertThatThrownBy(() -> LargeMessages.upload(broker.spi(), headers, LargeMessages.ONLY_STREAMED))
+        assertThatThrownBy(() -> LargeMessages.upload(broker.vpn, headers, LargeMessages.ONLY_STREAMED))
                 .hasMessageContaining("send a larger message to a queue");
         assertThat(broker.rows().uploadedBytes()).isZero();
     }
 
     private Message upload() {
-        return LargeMessages.upload(broker.spi(), "q", CHUNKED);
+        return LargeMessages.upload(broker.vpn, "q", CHUNKED);
     }
 
     private void assertRejected(WorkUnit unit, ErrorCode code) {
@@ -387,7 +387,7 @@ class L32LargeBodyTest {
     }
 
     private void consume(String queue, int length) {
-        try (Flow flow = broker.bind(queue)) {
+        try (ConsumerFlow flow = broker.bind(queue)) {
             Delivery delivery = TestVpn.next(flow.openSession());
             assertThat(verify(delivery.message().openBody())).isEqualTo(length);
             broker.acknowledge(delivery);

@@ -239,7 +239,6 @@ class StorageScalingTest {
                         0.5,
                         200,
                         () -> broker.engine()
-                                .vpn
                                 .createTemporary(new TemporaryRequest.Queue())
                                 .close()));
     }

@@ -6,12 +6,12 @@ import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import java.lang.reflect.Field;
 import java.time.Duration;
@@ -124,7 +124,7 @@ class StorageWorkTest {
     void aMessageIsReadableAfterCompactionMadeItsCachedMetadataStale() {
         fill(200, 100, 200, KIB);
         restart();
-        DeliverySession session = broker.consume("sparse");
+        ConsumerSession session = broker.consume("sparse");
         broker.acknowledge(TestVpn.next(session));
 
         deleteDenseAndCompact();
@@ -147,7 +147,7 @@ class StorageWorkTest {
 
         synchronized (monitor.get(broker.core().dispatch().endpoint(broker.endpointId("dense")))) {
             Future<TemporaryEndpoint> created =
-                    broker.inBackground(() -> broker.vpn.createTemporary(new TemporaryRequest.Queue()));
+                    broker.inBackground(() -> broker.createTemporary(new TemporaryRequest.Queue()));
 
             assertThat(created).succeedsWithin(Duration.ofMinutes(1));
         }

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.metrics;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 
 import io.reprise.broker.engine.fixture.ReplayLogs;
@@ -70,7 +71,7 @@ abstract class AlertFixture {
     /** Binds a consumer to a non-durable subscription to the topic {@code prices}. */
     MonitoredCluster.Consumer subscribeToPrices(int perMinute) {
         TemporaryRequest request = new TemporaryRequest.Subscription(TopicFilter.of("prices"), "");
-        return broker.consume(broker.owner().vpn().createTemporary(request).name(), perMinute);
+        return broker.consume(broker.owner().createTemporary(request).name(), perMinute);
     }
 
     /** Logs and deletes some orders, and starts their replay, which keeps up to {@code window} of them on the queue. */
@@ -79,6 +80,6 @@ abstract class AlertFixture {
         ReplayLogs.enable(broker.owner().administration());
         broker.publish(ORDERS, messages);
         broker.owner().administration().messages(QUEUE, ORDERS).delete("");
-        broker.owner().administration().replays().start(QUEUE, ORDERS, ReplayRequest.from(new ReplayStart.Beginning()));
+        broker.owner().replay().start(MANAGEMENT, QUEUE, ORDERS, ReplayRequest.from(new ReplayStart.Beginning()));
     }
 }

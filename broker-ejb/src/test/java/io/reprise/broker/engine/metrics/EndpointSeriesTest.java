@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.metrics;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -129,11 +130,11 @@ class EndpointSeriesTest {
         broker.createQueue("q", Map.of());
         ReplayLogs.enable(broker.owner().administration());
         broker.publish("q", 5_000);
-        broker.owner().administration().replays().start(QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+        broker.owner().replay().start(MANAGEMENT, QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
         broker.publish("q", 700);
         broker.run(1);
 
-        ReplayStatus status = broker.owner().administration().replays().status(QUEUE, "q");
+        ReplayStatus status = broker.owner().replay().status(MANAGEMENT, QUEUE, "q");
 
         assertThat(status.remainingLogMsgs()).isPositive();
         InMemoryCluster.soon()

@@ -8,12 +8,12 @@ import io.reprise.broker.engine.metrics.MonitoredCluster.Consumer;
 import io.reprise.broker.engine.metrics.MonitoredCluster.Settling;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
@@ -254,10 +254,8 @@ class IncidentAlertsTest extends AlertFixture {
     @Test
     void transactionStaysInDoubt() {
         broker.publish(ORDERS, 1);
-        DeliverySession session = broker.owner()
-                .vpn()
-                .bind(new BindRequest(QUEUE, ORDERS, "test"))
-                .openSession();
+        ConsumerSession session =
+                broker.owner().bind(new BindRequest(QUEUE, ORDERS, "test")).openSession();
         broker.owner()
                 .vpn()
                 .prepare(ClusterSteps.xid("node0", 1), WorkUnit.acknowledging(TestVpn.next(session)))

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.metrics;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -14,8 +15,6 @@ import io.reprise.broker.engine.vpn.EngineThreads;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.Prefetch;
@@ -26,6 +25,9 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.ThreadPools;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.spi.wire.ListenerView;
 import io.reprise.broker.model.spi.wire.Protocol;
 import io.reprise.broker.model.spi.wire.WireRegistry;
@@ -277,8 +279,8 @@ final class MonitoredCluster implements InMemoryCluster.Environment, AutoCloseab
 
         private final String queue;
         private final String selector;
-        private @Nullable Flow flow;
-        private @Nullable DeliverySession session;
+        private @Nullable ConsumerFlow flow;
+        private @Nullable ConsumerSession session;
         private int credit;
 
         private Consumer(String queue, String selector) {
@@ -292,9 +294,8 @@ final class MonitoredCluster implements InMemoryCluster.Environment, AutoCloseab
                 return;
             }
             if (session == null) {
-                flow = owner.vpn()
-                        .bind(new BindRequest(
-                                kind(), queue, "test", selector, Prefetch.INHERIT, RedeliveryOverride.NONE));
+                flow = owner.bind(
+                        new BindRequest(kind(), queue, "test", selector, Prefetch.INHERIT, RedeliveryOverride.NONE));
                 session = flow.openSession();
             }
             credit += perMinute;
@@ -314,16 +315,16 @@ final class MonitoredCluster implements InMemoryCluster.Environment, AutoCloseab
                     .egressEnabled();
         }
 
-        private void take(DeliverySession from, int count) {
+        private void take(ConsumerSession from, int count) {
             WorkUnit acknowledgements = new WorkUnit();
             for (int taken = 0; taken < count; taken++) {
-                Delivery delivery = from.receive(Duration.ZERO);
+                Delivery delivery = receive(from, Duration.ZERO);
                 if (delivery == null) {
                     break;
                 } else if (settling == Settling.ACKNOWLEDGE) {
                     acknowledgements.acknowledge(delivery);
                 } else if (settling == Settling.FAIL) {
-                    from.release(delivery);
+                    from.apply(delivery, DeliveryAction.FAIL);
                     awaitIdle();
                 }
             }

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.metrics;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -49,7 +50,7 @@ class ScrapeSizeTest {
         broker.publish("all", 1);
         List<String> before = samples("reprise_endpoint_");
 
-        broker.owner().administration().replays().start(QUEUE, "q0", ReplayRequest.from(new ReplayStart.Beginning()));
+        broker.owner().replay().start(MANAGEMENT, QUEUE, "q0", ReplayRequest.from(new ReplayStart.Beginning()));
         broker.run(1);
 
         assertThat(samples("reprise_endpoint_")).hasSize(before.size() + 3);

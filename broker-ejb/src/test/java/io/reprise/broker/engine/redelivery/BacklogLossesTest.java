@@ -9,7 +9,7 @@ import io.reprise.broker.model.definition.DataLoss;
 import io.reprise.broker.model.definition.ImportOptions;
 import io.reprise.broker.model.definition.ImportPlan;
 import io.reprise.broker.model.definition.OnConflict;
-import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +48,7 @@ class BacklogLossesTest extends QueueFixture {
     void countsARefusedDeadLetterOnlyIfTheChangeLetsItLeave(boolean alreadyHeld) {
         change("q", Map.of("maxRedelivery", 1));
         change(DMQ, Map.of("ingressEnabled", false));
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         broker.vpn
                 .fail(broker.publishAndReceive(session, "t", "refused"))
                 .await()

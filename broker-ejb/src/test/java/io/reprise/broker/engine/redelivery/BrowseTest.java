@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.redelivery;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
@@ -10,7 +11,6 @@ import static org.awaitility.Awaitility.await;
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Browse;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -21,6 +21,8 @@ import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicName;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -41,7 +43,7 @@ class BrowseTest {
     }
 
     private Browse browse(String selector) {
-        return broker.vpn.browse(EndpointKind.QUEUE, "q", selector);
+        return broker.browse(EndpointKind.QUEUE, "q", selector);
     }
 
     private static List<String> readRemaining(Browse browse) {
@@ -66,8 +68,8 @@ class BrowseTest {
         broker.createQueue("q", "q");
         broker.publish("q", "a");
         broker.publish("q", "b");
-        DeliverySession session = broker.consume("q");
-        session.release(next(session));
+        ConsumerSession session = broker.consume("q");
+        session.apply(next(session), DeliveryAction.FAIL);
         broker.awaitCommitter();
         next(session);
 
@@ -103,8 +105,8 @@ class BrowseTest {
     @Test
     void showsAMessageThatWaitsForRedelivery() {
         broker.createQueue("q", queue().with(EndpointAttributes.REDELIVERY_DELAY_ENABLED, true), "q");
-        DeliverySession session = broker.consume("q");
-        session.release(broker.publishAndReceive(session, "q", "a"));
+        ConsumerSession session = broker.consume("q");
+        session.apply(broker.publishAndReceive(session, "q", "a"), DeliveryAction.FAIL);
         broker.awaitCommitter();
 
         assertThat(readRemaining(browse(""))).containsExactly("a#2");
@@ -118,7 +120,7 @@ class BrowseTest {
                 .text("a")
                 .build());
         broker.createQueue("q", "q");
-        broker.administration.replays().start(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
         await().until(() -> broker.spooled("q") == 1);
 
         assertThat(readRemaining(browse(""))).isEmpty();

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.redelivery;
 
+import static io.reprise.broker.engine.fixture.Consumers.receiveNow;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -8,8 +10,6 @@ import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
@@ -22,6 +22,9 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
@@ -60,9 +63,9 @@ class ConditionCheckTest {
         }
     }
 
-    private void fail(DeliverySession session, int times) {
+    private void fail(ConsumerSession session, int times) {
         for (int i = 0; i < times; i++) {
-            session.release(TestVpn.next(session));
+            session.apply(TestVpn.next(session), DeliveryAction.FAIL);
         }
     }
 
@@ -83,12 +86,12 @@ class ConditionCheckTest {
     @Test
     void theReasonNamesTheKindOfFailureWithoutItsText() {
         publish(2);
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         fail(session, 2);
         Delivery third = TestVpn.next(session);
 
         third.recordFailure(new DeliveryFailure("java.sql.SQLException", "Duplicate entry 'alice'"));
-        session.release(third);
+        session.apply(third, DeliveryAction.FAIL);
 
         assertThat(describe("q")).endsWith("1 waiting behind it. Last failure: java.sql.SQLException.");
     }
@@ -103,7 +106,7 @@ class ConditionCheckTest {
             broker.publish("late", "m").orThrow();
         }
 
-        broker.administration.replays().start(EndpointKind.QUEUE, DMQ, ReplayRequest.from(new ReplayStart.Beginning()));
+        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, DMQ, ReplayRequest.from(new ReplayStart.Beginning()));
         broker.awaitIdle();
 
         assertThat(describe(DMQ))
@@ -114,7 +117,7 @@ class ConditionCheckTest {
     void aPoisonMessageBlocksUntilItIsRemovedAlsoAfterARestart() {
         publish(138);
         assertThat(describe("q")).isEqualTo("no-consumer 138 messages wait, and no consumer is bound.");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         fail(session, 2);
         assertThat(describe("q")).isEqualTo("ok");
         fail(session, 195);
@@ -144,7 +147,7 @@ class ConditionCheckTest {
                 "redeliveryDelayEnabled",
                 true));
         publishKeys("a");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         for (int i = 0; i < 10; i++) {
             passTheRedeliveryDelay();
             broker.vpn.fail(TestVpn.next(session)).await().orThrow();
@@ -196,8 +199,8 @@ class ConditionCheckTest {
     void aFailingMessageThatOthersOvertakeDoesNotBlock() {
         change(Map.of("prefetch", "none"));
         publish(5);
-        Flow flow = broker.bind("q");
-        DeliverySession failing = flow.openSession();
+        ConsumerFlow flow = broker.bind("q");
+        ConsumerSession failing = flow.openSession();
         fail(failing, 10);
         broker.awaitCommitter();
         TestVpn.next(failing);
@@ -211,7 +214,7 @@ class ConditionCheckTest {
     void aFailingConsumerClearsWhenItsDeadLettersAreRetriedAndConsumed() {
         change(Map.of("maxRedelivery", 1));
         publish(34);
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         fail(session, 34);
         assertThat(describe("q")).isEqualTo("consumer-failing The last 34 deliveries have failed.");
 
@@ -226,7 +229,7 @@ class ConditionCheckTest {
     void aFailingConsumerAlsoClearsWhenItsDeadLettersAreDeletedOrOld() {
         change(Map.of("maxRedelivery", 1));
         publish(4);
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         fail(session, 3);
         assertThat(health("q").condition()).isEqualTo(EndpointCondition.CONSUMER_FAILING);
         broker.clock.advance(Duration.ofMinutes(5));
@@ -241,7 +244,7 @@ class ConditionCheckTest {
 
     @Test
     void aGrowingOrStandingBacklogFallsBehindUntilTheConsumerCatchesUp() {
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         for (int i = 0; i < 3; i++) {
             assertThat(describe("q")).isEqualTo("ok");
             publish(11);
@@ -279,7 +282,7 @@ class ConditionCheckTest {
         change(Map.of("accessType", "non-exclusive"));
         RedeliveryOverride three = new RedeliveryOverride(
                 Optional.of(3), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
-        broker.vpn.bind(new BindRequest(EndpointKind.QUEUE, "q", "bean", "", Prefetch.INHERIT, three, List.of(), ""));
+        broker.bind(new BindRequest(EndpointKind.QUEUE, "q", "bean", "", Prefetch.INHERIT, three, List.of(), ""));
         assertThat(health("q")).isEqualTo(new EndpointHealth(EndpointCondition.OK, "", 0, 3, "consumer 'bean'", 0));
 
         broker.bind("q");
@@ -290,12 +293,12 @@ class ConditionCheckTest {
     @Test
     void deadLettersAreGroupedByRootCauseWithoutItsValuesAndRetriedByGroup() {
         change(Map.of("maxRedelivery", 1));
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         for (String cause : List.of("Deadlock", "Can't insert 'a' in row 7", "Can't insert 'b' in row ab-81")) {
             Delivery delivery = broker.publishAndReceive(session, "t", cause);
             delivery.recordFailure(new DeliveryFailure(
                     "Wrapper", "Could not book", "", List.of(new DeliveryFailure.Cause("Sql", cause, "")), 0, ""));
-            session.release(delivery);
+            session.apply(delivery, DeliveryAction.FAIL);
         }
         broker.publish(Message.to(TopicName.queueTopic(DMQ)).build()).orThrow();
         broker = broker.restarted();
@@ -419,7 +422,7 @@ class ConditionCheckTest {
     void aHangingConsumerIsStuckWhateverFailedEarlier() {
         change(Map.of("maxRedelivery", 1));
         publish(10);
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         fail(session, 9);
         Delivery hanging = TestVpn.next(session);
 
@@ -435,7 +438,7 @@ class ConditionCheckTest {
     @Test
     void aSessionThatKeepsReceivingIsNotStuck() {
         publish(3);
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         for (int i = 0; i < 3; i++) {
             TestVpn.next(session);
             broker.clock.advance(Duration.ofSeconds(20));
@@ -448,8 +451,7 @@ class ConditionCheckTest {
     void messagesThatNoSelectorMatchesAreNotBlamedOnAMissingConsumer() {
         change(Map.of("accessType", "non-exclusive"));
         publish(2);
-        DeliverySession session = broker.vpn
-                .bind(new BindRequest(
+        ConsumerSession session = broker.bind(new BindRequest(
                         EndpointKind.QUEUE,
                         "q",
                         "bean",
@@ -459,7 +461,7 @@ class ConditionCheckTest {
                         List.of(),
                         ""))
                 .openSession();
-        assertThat(session.receiveNow()).isNull();
+        assertThat(receiveNow(session)).isNull();
 
         assertThat(describe("q"))
                 .isEqualTo("no-selector-match 2 messages wait, and no active consumer's selector matches.");

@@ -50,20 +50,6 @@ class ConsumerPolicyTest {
         assertThat(backoffs(policy)).containsOnly(0L);
     }
 
-    @Test
-    @SuppressWarnings("deprecation")
-    void redeliveryPolicyOfEarlierVersionsGivesTheSameAnswers() {
-        for (RedeliveryOverride override : List.of(RedeliveryOverride.NONE, UNLIMITED_AT_ONCE, SLOWER)) {
-            var released = override.over(SETTINGS);
-            for (int deliveries = 1; deliveries <= 6; deliveries++) {
-                boolean exhausted = released.isExhausted(deliveries);
-                assertThat(policy(override).isExhausted(deliveries)).isEqualTo(exhausted);
-                assertThat(policy(override).backoffMillis(deliveries))
-                        .isEqualTo(exhausted ? 0 : released.delayMillis(deliveries));
-            }
-        }
-    }
-
     private static ConsumerPolicy policy(RedeliveryOverride override) {
         EndpointConfig queue = new EndpointConfig(1, EndpointKind.QUEUE, "orders", SETTINGS, 1, 0, List.of());
         return new ConsumerPolicy(queue, override, CommitListener.NONE);

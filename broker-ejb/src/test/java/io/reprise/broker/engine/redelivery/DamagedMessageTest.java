@@ -49,7 +49,7 @@ class DamagedMessageTest extends QueueFixture {
     void isSkippedByABrowser(Part part) {
         publishDamagedAndIntact(part);
 
-        Browse browse = broker.vpn.browse(QUEUE, "q", "");
+        Browse browse = broker.browse(QUEUE, "q", "");
 
         assertThat(Objects.requireNonNull(browse.next()).message().body())
                 .asString()

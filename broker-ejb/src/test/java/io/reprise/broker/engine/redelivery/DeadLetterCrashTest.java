@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.redelivery;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.model.testing.Waits.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,12 +11,13 @@ import io.reprise.broker.it.process.FaultyProxy;
 import io.reprise.broker.it.process.FaultyProxy.Fault;
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -72,11 +74,11 @@ class DeadLetterCrashTest {
     void messageIsMovedOnceIfTheConnectionIsCutDuringTheMove(Fault cut) {
         try (TestBroker broker =
                 TestBroker.onDatabase(server.url(schema, proxy.port()), server.user(), server.password())) {
-            DeliverySession session = broker.consume(QUEUE);
+            ConsumerSession session = broker.consume(QUEUE);
             Delivery first = next(session);
             proxy.arm(cut);
 
-            session.release(first);
+            session.apply(first, DeliveryAction.FAIL);
 
             Awaitility.await()
                     .atMost(SOON)
@@ -99,16 +101,16 @@ class DeadLetterCrashTest {
             assertThat(texts(broker, QUEUE)).containsExactly("m", "next");
             assertThat(texts(broker, DEAD_MESSAGES)).isEmpty();
 
-            DeliverySession session = broker.consume(QUEUE);
+            ConsumerSession session = broker.consume(QUEUE);
             Delivery first = next(session);
             if (TestVpn.text(first).equals("m")) {
                 // The broker died before it recorded the delivery, so the attempt is repeated.
-                session.release(first);
+                session.apply(first, DeliveryAction.FAIL);
                 Awaitility.await()
                         .atMost(SOON)
                         .until(() -> texts(broker, DEAD_MESSAGES).size() == 1);
             }
-            session.giveBack(first);
+            session.apply(first, DeliveryAction.RELEASE);
             assertMoved(broker);
         }
         assertMovedAfterRecovery();
@@ -146,13 +148,13 @@ class DeadLetterCrashTest {
         return TestBroker.onDatabase(server.url(schema), server.user(), server.password());
     }
 
-    private static Delivery next(DeliverySession session) {
-        return Objects.requireNonNull(session.receive(SOON));
+    private static Delivery next(ConsumerSession session) {
+        return Objects.requireNonNull(receive(session, SOON));
     }
 
     private static List<String> texts(TestBroker broker, String queue) {
         List<String> texts = new ArrayList<>();
-        Browse browse = broker.vpn.browse(EndpointKind.QUEUE, queue, "");
+        Browse browse = broker.browse(EndpointKind.QUEUE, queue, "");
         for (StoredMessage message = browse.next(); message != null; message = browse.next()) {
             texts.add(new String(message.message().body(), StandardCharsets.UTF_8));
         }

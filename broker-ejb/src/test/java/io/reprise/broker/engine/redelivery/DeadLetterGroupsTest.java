@@ -1,18 +1,17 @@
 package io.reprise.broker.engine.redelivery;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.QueueFixture;
 import io.reprise.broker.engine.fixture.ReplayLogs;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.logging.StackFrames;
 import io.reprise.broker.model.management.DeadLetterCounts;
@@ -28,8 +27,11 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.search.MessageSearch;
 import io.reprise.broker.model.search.SearchProgress;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -59,12 +61,12 @@ class DeadLetterGroupsTest extends QueueFixture {
 
     private void fail(DeliveryFailure... failures) {
         change("q", Map.of("maxRedelivery", 1));
-        try (Flow flow = broker.bind("q")) {
-            DeliverySession session = flow.openSession();
+        try (ConsumerFlow flow = broker.bind("q")) {
+            ConsumerSession session = flow.openSession();
             for (DeliveryFailure failure : failures) {
                 Delivery delivery = broker.publishAndReceive(session, "t", failure.message());
                 delivery.recordFailure(failure);
-                session.release(delivery);
+                session.apply(delivery, DeliveryAction.FAIL);
             }
         }
         broker.awaitIdle();
@@ -263,9 +265,9 @@ class DeadLetterGroupsTest extends QueueFixture {
         deadLetterMany(3);
         assertThat(counts("q", ENOUGH).groups()).hasSize(1);
 
-        broker.administration.replays().start(EndpointKind.QUEUE, DMQ, ReplayRequest.from(new ReplayStart.Beginning()));
+        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, DMQ, ReplayRequest.from(new ReplayStart.Beginning()));
         assertThat(counts("q", ENOUGH).groups()).isEmpty();
-        broker.administration.replays().cancel(EndpointKind.QUEUE, DMQ);
+        broker.replay().cancel(MANAGEMENT, EndpointKind.QUEUE, DMQ);
         assertThat(counts("q", ENOUGH).groups())
                 .extracting(DeadLetterGroup::messages)
                 .containsExactly(3L);
@@ -274,22 +276,24 @@ class DeadLetterGroupsTest extends QueueFixture {
     @Test
     void anotherNodeGroupsAndActsByCause() {
         try (InMemoryCluster cluster = InMemoryCluster.start(2)) {
-            BrokerAdapter other = new BrokerAdapter(
-                    cluster.node(cluster.node(0).owns("default") ? 1 : 0).broker());
+            BrokerSpi other =
+                    cluster.node(cluster.node(0).owns("default") ? 1 : 0).broker();
             other.administration("default")
                     .createEndpoint(
                             EndpointKind.QUEUE,
                             "q",
                             TestVpn.queue().with(Map.of("maxRedelivery", 1)),
                             TestVpn.filters("t"));
-            MessageVpn vpn = other.vpn("default");
-            DeliverySession session =
-                    vpn.bind(new BindRequest(EndpointKind.QUEUE, "q", "bean")).openSession();
+            TestClient client = TestClient.of(other);
+            ConsumerSession session = client.bind(new BindRequest(EndpointKind.QUEUE, "q", "bean"))
+                    .openSession();
             for (String name : List.of("ann", "bob")) {
-                vpn.commit(WorkUnit.publishing(TestVpn.message("t", name))).orThrow();
+                client.vpn()
+                        .commit(WorkUnit.publishing(TestVpn.message("t", name)))
+                        .orThrow();
                 Delivery delivery = TestVpn.next(session);
                 delivery.recordFailure(thrown("Unknown customer " + name + "@example.org", LOOKUP));
-                session.release(delivery);
+                session.apply(delivery, DeliveryAction.FAIL);
             }
             EndpointMessages dead = other.administration("default").messages(EndpointKind.QUEUE, DMQ);
             Awaitility.await().until(() -> dead.count() == 2);

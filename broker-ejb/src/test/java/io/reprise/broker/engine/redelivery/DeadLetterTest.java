@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.redelivery;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.engine.vpn.TestVpn.NOW;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.nextText;
@@ -15,7 +16,6 @@ import io.reprise.broker.engine.store.AppendResult;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -25,6 +25,8 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.List;
@@ -59,8 +61,8 @@ class DeadLetterTest {
     }
 
     private void fail(String queue) {
-        DeliverySession session = broker.consume(queue);
-        session.release(next(session));
+        ConsumerSession session = broker.consume(queue);
+        session.apply(next(session), DeliveryAction.FAIL);
         broker.awaitCommitter();
         session.close();
     }
@@ -94,7 +96,7 @@ class DeadLetterTest {
         createQueue(0);
         broker.publish("q", "poison");
         broker.publish("q", "good");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
 
         CommitOutcome outcome = broker.vpn.reject(next(session)).await();
 
@@ -114,7 +116,7 @@ class DeadLetterTest {
         broker.createQueue("q", nonExclusive().with(EndpointAttributes.DEAD_MSG_QUEUE, "dead"), "q");
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "dead", -1);
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
 
         CommitOutcome outcome = broker.vpn.reject(next(session)).await();
 
@@ -126,7 +128,7 @@ class DeadLetterTest {
     void rejectingAMessageThatTheApplicationHasNotSeenReturnsItUncounted() {
         createQueue(0);
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
 
         broker.vpn.reject(Objects.requireNonNull(session.take(NOW))).await();
 
@@ -140,7 +142,7 @@ class DeadLetterTest {
     void rejectOrFailCompletesOnlyAfterItIsStored(boolean rejected) {
         createQueue(0);
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery delivery = next(session);
         List<CommitOutcome> outcomes = new CopyOnWriteArrayList<>();
         broker.rows().beginOutage();
@@ -180,10 +182,10 @@ class DeadLetterTest {
     void deadLetterKeepsTheMessageAndRecordsReasonAndSource() {
         createQueue(2);
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery original = next(session);
-        session.release(original);
-        session.release(next(session));
+        session.apply(original, DeliveryAction.FAIL);
+        session.apply(next(session), DeliveryAction.FAIL);
         broker.awaitCommitter();
 
         Delivery dead = next(broker.consume("$sys.undelivered"));
@@ -209,14 +211,14 @@ class DeadLetterTest {
         }
 
         for (int i = 0; i < 4; i++) {
-            DeliverySession session = broker.consume("q");
+            ConsumerSession session = broker.consume("q");
             assertThat(text(next(session))).isEqualTo("m1");
             session.close();
             broker.awaitCommitter();
         }
 
         assertThat(text(next(broker.consume(DMQ)))).isEqualTo("m1");
-        DeliverySession after = broker.consume("q");
+        ConsumerSession after = broker.consume("q");
         for (int i = 2; i <= 5; i++) {
             Delivery delivery = next(after);
             assertThat(text(delivery)).isEqualTo("m" + i);
@@ -234,7 +236,7 @@ class DeadLetterTest {
                 .orThrow();
         broker.clock.advance(Duration.ofSeconds(1));
 
-        assertThat(broker.consume("q").receive(NOW)).isNull();
+        assertThat(receive(broker.consume("q"), NOW)).isNull();
 
         broker.awaitCommitter();
         Delivery dead = next(broker.consume(DMQ));
@@ -313,13 +315,13 @@ class DeadLetterTest {
         broker.publish("q", "next");
         fail("q");
 
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         assertThat(text(next(session))).as("it blocks nobody").isEqualTo("next");
         broker.awaitCommitter();
         assertThat(broker.queueStatistics("q").heldMsgCount()).isEqualTo(1);
         assertThat(broker.spooled("q")).isEqualTo(2);
         broker.createQueue("dead", nonExclusive());
-        assertThat(session.receive(NOW)).isNull();
+        assertThat(receive(session, NOW)).isNull();
         broker.awaitCommitter();
 
         assertThat(text(next(broker.consume("dead")))).isEqualTo("m");
@@ -330,12 +332,12 @@ class DeadLetterTest {
     void deadLetterCountIncludesAnAttemptThatCouldNotBeStored() {
         createQueue(1);
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery delivery = next(session);
         broker.rows().refuseNextAppend("disk full");
-        session.release(delivery);
+        session.apply(delivery, DeliveryAction.FAIL);
         broker.awaitCommitter();
-        assertThat(session.receive(NOW)).isNull();
+        assertThat(receive(session, NOW)).isNull();
         broker.awaitCommitter();
 
         assertThat(next(broker.consume(DMQ)).deadLetter().orElseThrow().deliveryCount())
@@ -348,7 +350,7 @@ class DeadLetterTest {
         broker.change(DMQ, EndpointAttributes.INGRESS_ENABLED, false);
         broker.publish("q", "m");
         fail("q");
-        assertThat(broker.consume("q").receive(NOW)).isNull();
+        assertThat(receive(broker.consume("q"), NOW)).isNull();
         broker.awaitCommitter();
         assertThat(broker.queueStatistics("q").heldMsgCount()).isEqualTo(1);
 
@@ -378,12 +380,12 @@ class DeadLetterTest {
         assertThat(retry(DMQ)).isEqualTo(new CommitOutcome.Stored(0, 1));
 
         assertThat(broker.spooled(DMQ)).isZero();
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery again = next(session);
         assertThat(text(again)).isEqualTo("m");
         assertThat(again.deliveryCount()).isEqualTo(1);
         assertThat(again.deadLetter()).isEmpty();
-        session.release(again);
+        session.apply(again, DeliveryAction.FAIL);
         broker.awaitCommitter();
         assertThat(nextText(broker.consume(DMQ))).isEqualTo("m");
     }
@@ -411,7 +413,7 @@ class DeadLetterTest {
         broker.administration.changeEndpoint(
                 EndpointKind.QUEUE, "q", nonExclusive().with(EndpointAttributes.MAX_REDELIVERY, 2L), -1);
 
-        assertThat(broker.consume("q").receive(NOW)).isNull();
+        assertThat(receive(broker.consume("q"), NOW)).isNull();
 
         broker.awaitCommitter();
         assertThat(broker.spooled(DMQ)).isEqualTo(1);
@@ -435,7 +437,7 @@ class DeadLetterTest {
     void moveIsAtomicIfTheBrokerCrashesBeforeOrAfterTheAppend(boolean written) {
         createQueue(1);
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery delivery = next(session);
         broker.awaitCommitter();
         broker.script.interceptNextAppend((entry, realAppend) -> {
@@ -443,7 +445,7 @@ class DeadLetterTest {
             return AppendResult.of(AppendResult.Kind.ABANDONED, "the broker dies " + when);
         });
 
-        session.release(delivery);
+        session.apply(delivery, DeliveryAction.FAIL);
         broker.awaitServing();
         broker.awaitCommitter();
 
@@ -461,7 +463,7 @@ class DeadLetterTest {
         fail("p");
 
         assertThat(broker.spooled(DMQ)).isEqualTo(2);
-        DeliverySession dead = broker.consume(DMQ);
+        ConsumerSession dead = broker.consume(DMQ);
         assertThat(next(dead).deadLetter().orElseThrow().endpointName()).isEqualTo("q");
         assertThat(next(dead).deadLetter().orElseThrow().endpointName()).isEqualTo("p");
     }
@@ -497,15 +499,15 @@ class DeadLetterTest {
         broker.publish("q", "m");
         broker.publish("q", "later");
         for (long waitMillis : new long[] {1_000, 2_000, 3_000, 3_000}) {
-            DeliverySession session = broker.consume("q");
+            ConsumerSession session = broker.consume("q");
             Delivery delivery = next(session);
             assertThat(text(delivery)).isEqualTo("m");
-            session.release(delivery);
+            session.apply(delivery, DeliveryAction.FAIL);
             broker.awaitCommitter();
             assertThat(broker.queueStatistics("q").delayedMsgCount()).isEqualTo(1);
             Delivery overtaking = next(session);
             assertThat(text(overtaking)).as("later messages overtake it").isEqualTo("later");
-            session.giveBack(overtaking);
+            session.apply(overtaking, DeliveryAction.RELEASE);
             session.close();
             broker = broker.restarted();
             broker.awaitCommitter();

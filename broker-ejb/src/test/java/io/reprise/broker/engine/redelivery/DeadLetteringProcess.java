@@ -1,12 +1,14 @@
 package io.reprise.broker.engine.redelivery;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.model.testing.Waits.SOON;
 
 import io.reprise.broker.engine.fixture.ChildJvm;
 import io.reprise.broker.engine.fixture.TestBroker;
 import io.reprise.broker.it.process.InteractiveProcess;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import java.io.IOException;
 
 /** A broker in a separate process, which a test kills while it moves a message to the dead message queue. */
@@ -46,15 +48,15 @@ final class DeadLetteringProcess implements AutoCloseable {
     /** The arguments are the database's URL, user and password, and the queue name. */
     public static void main(String[] args) throws IOException {
         TestBroker broker = TestBroker.onDatabase(args[0], args[1], args[2]);
-        DeliverySession session = broker.consume(args[3]);
-        Delivery delivery = session.receive(SOON);
+        ConsumerSession session = broker.consume(args[3]);
+        Delivery delivery = receive(session, SOON);
         if (delivery == null) {
             throw new IllegalStateException("Nothing came from " + args[3]);
         }
         System.out.println(PRESENTED);
         System.out.flush();
         while (System.in.read() >= 0) {
-            session.release(delivery);
+            session.apply(delivery, DeliveryAction.FAIL);
         }
     }
 }

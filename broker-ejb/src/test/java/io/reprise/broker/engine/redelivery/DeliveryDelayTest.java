@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.redelivery;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.engine.vpn.TestVpn.NOW;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.nextText;
@@ -10,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointSettings;
@@ -18,6 +18,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.List;
@@ -53,13 +54,13 @@ class DeliveryDelayTest {
     void messageIsDueAtTheLaterOfDeliveryTimeAndEndpointDelay(
             long endpointSeconds, long senderMillis, long expectedDelayMillis) {
         broker.createQueue("q", delayed(endpointSeconds), "q");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         broker.publish(messageDueIn(Duration.ofMillis(senderMillis), "m").build());
 
         if (expectedDelayMillis > 0) {
             assertThat(broker.queueStatistics("q").delayedMsgCount()).isEqualTo(1);
             broker.clock.advance(Duration.ofMillis(expectedDelayMillis - 1));
-            assertThat(session.receive(NOW)).isNull();
+            assertThat(receive(session, NOW)).isNull();
             broker.clock.advance(Duration.ofMillis(1));
         }
 
@@ -89,7 +90,7 @@ class DeliveryDelayTest {
         broker.backgroundTasks.runAll();
         broker = broker.restarted();
 
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         assertThat(broker.queueStatistics("q").delayedMsgCount()).isEqualTo(1);
         assertThat(broker.drain(session)).containsExactly("soon");
         broker.clock.advance(Duration.ofSeconds(10));
@@ -100,7 +101,7 @@ class DeliveryDelayTest {
     @Test
     void waitingSessionReceivesADelayedMessageOnlyWhenItIsDue() throws Exception {
         broker.createQueue("q", delayed(3), "q");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Future<Delivery> waiting = broker.inBackground(() -> next(session));
         for (int i = 0; i < 200; i++) {
             broker.publish("q", "m" + i);
@@ -116,7 +117,7 @@ class DeliveryDelayTest {
     @Test
     void undelayedMessagesOvertakeAndDelayedOnesArriveWhenDue() {
         broker.createQueue("q", delayed(0), "q");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         broker.publish(messageDueIn(Duration.ofSeconds(3), "c").build());
         broker.publish(messageDueIn(Duration.ofSeconds(1), "a").build());
         broker.publish(messageDueIn(Duration.ofSeconds(2), "b").build());
@@ -157,10 +158,10 @@ class DeliveryDelayTest {
                 .orThrow();
         broker.clock.advance(Duration.ofSeconds(3));
         broker.vpn.commitPrepared(BRANCH).orThrow();
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
 
         broker.clock.set(sent + dueMillis - 1);
-        assertThat(session.receive(NOW)).isNull();
+        assertThat(receive(session, NOW)).isNull();
         broker.clock.set(sent + dueMillis);
 
         assertThat(nextText(session)).isEqualTo("m");

@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointAttribute;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.List;
@@ -66,23 +67,21 @@ class ExpiryQueueTest {
     void expiredAndFailedMessagesGoToDifferentQueues() {
         sendAndWait(0);
         sendAndWait(60_000);
-        DeliverySession session = broker.consume("q");
-        session.release(TestVpn.next(session));
+        ConsumerSession session = broker.consume("q");
+        session.apply(TestVpn.next(session), DeliveryAction.FAIL);
         broker.awaitCommitter();
 
         assertThat(broker.spooled("expired"))
                 .as("the default applies only to the message without a time to live")
                 .isOne();
         assertThat(broker.spooled(DEAD)).isOne();
-        assertThat(broker.vpn
-                        .browse(
+        assertThat(broker.browse(
                                 EndpointKind.QUEUE,
                                 "expired",
                                 "_AMQ_ORIG_QUEUE = 'jms.queue.q' AND _AMQ_ACTUAL_EXPIRY > 0")
                         .next())
                 .isNotNull();
-        assertThat(broker.vpn
-                        .browse(
+        assertThat(broker.browse(
                                 EndpointKind.QUEUE,
                                 DEAD,
                                 "_AMQ_ORIG_ADDRESS <> 'jms.queue.q' OR _AMQ_ACTUAL_EXPIRY > 0")

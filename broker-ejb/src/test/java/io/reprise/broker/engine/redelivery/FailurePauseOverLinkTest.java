@@ -1,5 +1,8 @@
 package io.reprise.broker.engine.redelivery;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
+import static io.reprise.broker.engine.fixture.Consumers.receiveNow;
+import static io.reprise.broker.engine.fixture.Consumers.takeLast;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
@@ -9,9 +12,9 @@ import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -25,17 +28,16 @@ class FailurePauseOverLinkTest {
             broker.vpn()
                     .commit(WorkUnit.publishing(TestVpn.message("t", "poison")))
                     .orThrow();
-            DeliverySession session = broker.vpn()
-                    .bind(new BindRequest(EndpointKind.QUEUE, "q", "billing"))
+            ConsumerSession session = broker.bind(new BindRequest(EndpointKind.QUEUE, "q", "billing"))
                     .openSession();
             for (int i = 0; i < 10; i++) {
                 broker.vpn().fail(TestVpn.next(session)).await().orThrow();
             }
 
-            assertThat(session.takeNow(() -> false)).isNull();
-            assertThat(session.receive(Duration.ofMillis(1))).isNull();
+            assertThat(takeLast(session)).isNull();
+            assertThat(receive(session, Duration.ofMillis(1))).isNull();
 
-            assertThat(session.receiveNow()).extracting(Delivery::deliveryCount).isEqualTo(11);
+            assertThat(receiveNow(session)).extracting(Delivery::deliveryCount).isEqualTo(11);
         }
     }
 }

@@ -1,15 +1,19 @@
 package io.reprise.broker.engine.redelivery;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
+import static io.reprise.broker.engine.fixture.Consumers.receiveNow;
+import static io.reprise.broker.engine.fixture.Consumers.takeLast;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.MessageAction;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +38,7 @@ class FailurePauseTest {
         broker.close();
     }
 
-    private void fail(DeliverySession session, int times) {
+    private void fail(ConsumerSession session, int times) {
         for (int i = 0; i < times; i++) {
             broker.vpn.fail(TestVpn.next(session)).await().orThrow();
         }
@@ -42,24 +46,24 @@ class FailurePauseTest {
     }
 
     /** Uses receives that wait, and the clock stands still, so a pause fails the test. */
-    private void consume(DeliverySession session, String... expected) {
+    private void consume(ConsumerSession session, String... expected) {
         for (String text : expected) {
             Delivery delivery = TestVpn.next(session);
             assertThat(TestVpn.text(delivery)).isEqualTo(text);
             broker.acknowledge(delivery);
         }
-        assertThat(session.receiveNow()).isNull();
+        assertThat(receiveNow(session)).isNull();
     }
 
     @Test
     void pausesDoubleUpToThreeSecondsAndKeepOrderAndCounts() {
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         fail(session, 9);
 
         for (int millis : new int[] {10, 20, 40, 80, 160, 320, 640, 1_280, 2_560, 3_000, 3_000}) {
             fail(session, 1);
             broker.clock.advance(Duration.ofMillis(millis - 1));
-            assertThat(session.takeNow(() -> false)).isNull();
+            assertThat(takeLast(session)).isNull();
             broker.clock.advance(Duration.ofMillis(1));
         }
 
@@ -71,11 +75,11 @@ class FailurePauseTest {
 
     @Test
     void bindingAgainDoesNotEndAPauseButRemovingTheMessageDoes() {
-        try (Flow flow = broker.bind("q")) {
+        try (ConsumerFlow flow = broker.bind("q")) {
             fail(flow.openSession(), 10);
         }
-        DeliverySession session = broker.consume("q");
-        assertThat(session.takeNow(() -> false)).isNull();
+        ConsumerSession session = broker.consume("q");
+        assertThat(takeLast(session)).isNull();
         AtomicBoolean woken = new AtomicBoolean();
         session.whenAvailable(() -> woken.set(true));
 
@@ -87,12 +91,12 @@ class FailurePauseTest {
 
     @Test
     void aConsumerThatAcknowledgesOtherMessagesIsNotHeldUp() {
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery poison = TestVpn.next(session);
         Delivery other = TestVpn.next(session);
-        session.release(poison);
+        session.apply(poison, DeliveryAction.FAIL);
         fail(session, 9);
-        assertThat(session.takeNow(() -> false)).isNull();
+        assertThat(takeLast(session)).isNull();
 
         broker.acknowledge(other);
         fail(session, 1);
@@ -102,16 +106,16 @@ class FailurePauseTest {
 
     @Test
     void aReceiveThatDoesNotWaitEndsThePause() {
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         fail(session, 10);
-        assertThat(session.receive(Duration.ofMillis(1))).isNull();
+        assertThat(receive(session, Duration.ofMillis(1))).isNull();
 
-        assertThat(session.receiveNow()).extracting(TestVpn::text).isEqualTo("poison");
+        assertThat(receiveNow(session)).extracting(TestVpn::text).isEqualTo("poison");
     }
 
     @Test
     void aRedeliveryDelayReplacesThePause() {
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         fail(session, 9);
         broker.administration.changeEndpoint(
                 EndpointKind.QUEUE, "q", TestVpn.queue().with(Map.of("redeliveryDelayEnabled", true)), -1);

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.redelivery;
 
+import static io.reprise.broker.engine.fixture.Consumers.receiveNow;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.text;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,7 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.store.AppendResult;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,10 +30,10 @@ class LastAttemptTest {
     void failOnceAndCrash() {
         broker.createQueue("q", TestVpn.queue().with(Map.of("accessType", "non-exclusive", "maxRedelivery", 2L)), "q");
         List.of("before", "last", "after").forEach(text -> broker.publish("q", text));
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery before = next(session);
         broker.vpn.fail(next(session)).await().orThrow();
-        session.giveBack(before);
+        session.apply(before, DeliveryAction.RELEASE);
         broker.awaitCommitter();
         broker.script.interceptNextAppend((entry, realAppend) -> AppendResult.of(AppendResult.Kind.ABANDONED, "crash"));
         broker.publish("unrouted", "x");
@@ -41,15 +43,15 @@ class LastAttemptTest {
 
     @Test
     void lastAttemptWaitsForOtherSessionsAndThenRunsAlone() {
-        DeliverySession one = broker.consume("q");
-        DeliverySession other = broker.consume("q");
+        ConsumerSession one = broker.consume("q");
+        ConsumerSession other = broker.consume("q");
         Delivery before = next(one);
-        assertThat(other.receiveNow()).isNull();
+        assertThat(receiveNow(other)).isNull();
 
         broker.acknowledge(before);
         Delivery last = next(other);
         assertThat(text(last)).isEqualTo("last");
-        assertThat(one.receiveNow()).isNull();
+        assertThat(receiveNow(one)).isNull();
 
         CompletableFuture<Boolean> woken = new CompletableFuture<>();
         one.whenAvailable(() -> woken.complete(true));
@@ -61,8 +63,8 @@ class LastAttemptTest {
     @Test
     void waitsAtMostTenSeconds() {
         next(broker.consume("q"));
-        DeliverySession other = broker.consume("q");
-        assertThat(other.receiveNow()).isNull();
+        ConsumerSession other = broker.consume("q");
+        assertThat(receiveNow(other)).isNull();
 
         broker.clock.advance(Duration.ofSeconds(10));
 

@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.List;
 import java.util.Map;
@@ -47,10 +48,10 @@ class LastFailureTest {
     }
 
     private void fail(DeliveryFailure failure) {
-        try (DeliverySession session = broker.consume("q")) {
+        try (ConsumerSession session = broker.consume("q")) {
             Delivery delivery = TestVpn.next(session);
             delivery.recordFailure(failure);
-            session.release(delivery);
+            session.apply(delivery, DeliveryAction.FAIL);
             broker.awaitCommitter();
         }
     }
@@ -142,7 +143,7 @@ class LastFailureTest {
     }
 
     private void closeWithMessage(String queue) {
-        try (DeliverySession session = broker.consume(queue)) {
+        try (ConsumerSession session = broker.consume(queue)) {
             TestVpn.next(session);
         }
         broker.awaitCommitter();

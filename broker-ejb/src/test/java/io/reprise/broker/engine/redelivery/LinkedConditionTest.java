@@ -11,9 +11,9 @@ import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointCondition;
 import io.reprise.broker.model.management.EndpointHealth;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class LinkedConditionTest {
     void namesTheStuckConsumersNodeAndTheRefusedSender() {
         SettableClock clock = new SettableClock();
         try (InMemoryBroker broker = InMemoryBroker.start(clock, settings -> settings)) {
-            VpnAdministration vpn = broker.administration();
+            AdministrationSpi vpn = broker.administration();
             vpn.createEndpoint(
                     EndpointKind.QUEUE,
                     "q",
@@ -33,8 +33,7 @@ class LinkedConditionTest {
                     TestVpn.filters("t"));
             Message large = TestVpn.message("t", "x".repeat(600));
             broker.vpn().commit(WorkUnit.publishing(large)).orThrow();
-            TestVpn.next(broker.vpn()
-                    .bind(new BindRequest(EndpointKind.QUEUE, "q", "billing"))
+            TestVpn.next(broker.bind(new BindRequest(EndpointKind.QUEUE, "q", "billing"))
                     .openSession());
 
             await().until(() -> {

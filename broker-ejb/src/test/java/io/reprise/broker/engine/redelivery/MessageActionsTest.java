@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.redelivery;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.engine.vpn.TestVpn.NOW;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.nextText;
@@ -13,7 +15,6 @@ import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -30,6 +31,8 @@ import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.List;
@@ -81,12 +84,12 @@ class MessageActionsTest {
 
     /** Fails the deliveries of the queue until it has no deliverable message. */
     private void failAll(String queue) {
-        DeliverySession session = broker.consume(queue);
-        Delivery delivery = session.receive(NOW);
+        ConsumerSession session = broker.consume(queue);
+        Delivery delivery = receive(session, NOW);
         while (delivery != null) {
-            session.release(delivery);
+            session.apply(delivery, DeliveryAction.FAIL);
             broker.awaitCommitter();
-            delivery = session.receive(NOW);
+            delivery = receive(session, NOW);
         }
         session.close();
         broker.awaitCommitter();
@@ -158,9 +161,8 @@ class MessageActionsTest {
         failAll("q");
         messages(DMQ).retry("");
 
-        var preview = broker.administration
-                .replays()
-                .preview(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+        var preview = broker.replay()
+                .preview(MANAGEMENT, EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
 
         assertThat(preview.removedMsgs()).isEqualTo(2);
         assertThat(preview.removedNotLoggedMsgs()).isEqualTo(1);
@@ -218,7 +220,7 @@ class MessageActionsTest {
         failAll("q");
         failAll("p");
 
-        Browse browse = broker.vpn.browse(
+        Browse browse = broker.browse(
                 EndpointKind.QUEUE, DMQ, "JMS_Reprise_DeathQueue = 'p' AND JMS_Reprise_DeathReason = 'redelivery'");
 
         assertThat(Objects.requireNonNull(browse.next())
@@ -243,12 +245,12 @@ class MessageActionsTest {
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "gone", -1);
         broker.change("closed", EndpointAttributes.INGRESS_ENABLED, false);
         broker.publish("#P2P/QUE/" + DMQ, "published to this queue");
-        DeliverySession session = broker.consume(DMQ);
+        ConsumerSession session = broker.consume(DMQ);
         Delivery inFlight = next(session);
         assertThat(text(inFlight)).isEqualTo("a");
 
         RetryResult first = messages(DMQ).retry("");
-        session.giveBack(inFlight);
+        session.apply(inFlight, DeliveryAction.RELEASE);
         session.close();
         RetryResult second = messages(DMQ).retry("");
 
@@ -340,12 +342,12 @@ class MessageActionsTest {
         assertThatThrownBy(() -> messages("q").retryOne(again))
                 .isInstanceOf(BrokerException.class)
                 .hasMessageContaining("not-dead");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery delivery = next(session);
         assertThatThrownBy(() -> messages("q").deleteOne(again))
                 .isInstanceOf(BrokerException.class)
                 .hasMessageContaining("is in-flight");
-        session.giveBack(delivery);
+        session.apply(delivery, DeliveryAction.RELEASE);
         messages("q").deleteOne(again);
 
         assertThat(messages("q").count()).isZero();
@@ -431,8 +433,8 @@ class MessageActionsTest {
             publish("q", "m" + i, "red", 0);
         }
         assertThat(messages("q").after(0, 10)).extracting(MessageView::state).containsOnly(MessageState.FREE);
-        DeliverySession session = broker.consume("q");
-        session.release(next(session));
+        ConsumerSession session = broker.consume("q");
+        session.apply(next(session), DeliveryAction.FAIL);
         broker.awaitCommitter();
         next(session);
 
@@ -471,7 +473,7 @@ class MessageActionsTest {
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "dead", -1);
         broker.publish("q", "m");
         failAll("q");
-        broker.consume("q").receive(NOW);
+        receive(broker.consume("q"), NOW);
         broker.awaitCommitter();
 
         MessageView held = onlyMessageOn("q");

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.redelivery;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.engine.vpn.TestVpn.NOW;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.nextText;
@@ -10,15 +12,15 @@ import io.reprise.broker.engine.fixture.QueueFixture;
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointCondition;
 import io.reprise.broker.model.management.EndpointHealth;
 import io.reprise.broker.model.replay.ConsumedPeriod;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayState;
-import io.reprise.broker.model.replay.Replays;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.vpn.Replay;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +37,7 @@ class OrderedDelayTest extends QueueFixture {
         publish("second");
     }
 
-    private long failFirst(DeliverySession session) {
+    private long failFirst(ConsumerSession session) {
         Delivery delivery = next(session);
         assertThat(TestVpn.text(delivery)).isEqualTo("first");
         broker.vpn.fail(delivery).await().orThrow();
@@ -44,11 +46,11 @@ class OrderedDelayTest extends QueueFixture {
 
     @Test
     void aFailingMessageBlocksTheQueueUntilItIsDeadLettered() {
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         for (int attempt = 1; attempt <= 3; attempt++) {
             broker.clock.advance(Duration.ofSeconds(5));
             failFirst(session);
-            assertThat(session.receive(NOW)).isNull();
+            assertThat(receive(session, NOW)).isNull();
         }
 
         EndpointHealth health = broker.routing().endpoints(ADMIN).endpointHealth(EndpointKind.QUEUE, "q");
@@ -65,8 +67,8 @@ class OrderedDelayTest extends QueueFixture {
         failFirst(broker.consume("q"));
 
         try (TestVpn restarted = broker.restarted()) {
-            DeliverySession session = restarted.consume("q");
-            assertThat(session.receive(NOW)).isNull();
+            ConsumerSession session = restarted.consume("q");
+            assertThat(receive(session, NOW)).isNull();
             restarted.clock.advance(Duration.ofSeconds(1));
             assertThat(nextText(session)).isEqualTo("first");
         }
@@ -76,35 +78,36 @@ class OrderedDelayTest extends QueueFixture {
     void aReplayOfConsumedMessagesComesFirstButItKeepsItsPlaceInTheBacklog() {
         ReplayLogs.enable(broker);
         publish("consumed");
-        try (Flow flow = broker.bind("q")) {
-            DeliverySession session = flow.openSession();
+        try (ConsumerFlow flow = broker.bind("q")) {
+            ConsumerSession session = flow.openSession();
             List<Delivery> open = List.of(next(session), next(session), next(session));
             broker.vpn.fail(open.get(0)).await().orThrow();
             broker.acknowledge(open.get(1));
             broker.acknowledge(open.get(2));
         }
         publish("later");
-        Replays replays = broker.administration.replays();
+        Replay replays = broker.replay();
         boolean acceptGap = true; // "second" is older than the log
         replays.start(
+                MANAGEMENT,
                 EndpointKind.QUEUE,
                 "q",
                 ReplayRequest.consumedIn(new ConsumedPeriod(Optional.empty(), Optional.empty(), acceptGap)));
 
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery replayed = next(session);
         assertThat(TestVpn.text(replayed)).isEqualTo("consumed");
         broker.acknowledge(replayed);
         await().atMost(TestVpn.SOON)
-                .until(() -> replays.status(EndpointKind.QUEUE, "q").state() == ReplayState.COMPLETE);
-        assertThat(session.receive(NOW)).isNull();
+                .until(() -> replays.status(MANAGEMENT, EndpointKind.QUEUE, "q").state() == ReplayState.COMPLETE);
+        assertThat(receive(session, NOW)).isNull();
         broker.clock.advance(Duration.ofSeconds(1));
         assertThat(List.of(nextText(session), nextText(session))).containsExactly("first", "later");
     }
 
     @Test
     void deletingItLetsTheNextMessageGo() {
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
 
         messages("q").deleteOne(failFirst(session));
 
@@ -113,7 +116,7 @@ class OrderedDelayTest extends QueueFixture {
 
     @Test
     void severalSessionsOvertakeIt() {
-        Flow flow = broker.bind("q");
+        ConsumerFlow flow = broker.bind("q");
         flow.openSession();
 
         assertOvertaken(flow.openSession());
@@ -133,7 +136,7 @@ class OrderedDelayTest extends QueueFixture {
         assertOvertaken(broker.consume("q"));
     }
 
-    private void assertOvertaken(DeliverySession session) {
+    private void assertOvertaken(ConsumerSession session) {
         failFirst(session);
         assertThat(nextText(session)).isEqualTo("second");
     }

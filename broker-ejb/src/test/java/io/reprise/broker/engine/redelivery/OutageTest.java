@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.redelivery;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,7 +13,6 @@ import io.reprise.broker.engine.state.SessionTable;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.history.MessageHistoryQuery;
 import io.reprise.broker.model.management.EndpointCondition;
@@ -25,6 +25,7 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ConsumedPeriod;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import java.time.Duration;
@@ -138,9 +139,7 @@ class OutageTest {
         broker.advance(ScriptedBean.INTERVAL);
         Delivery voided = bean.start().get(0);
 
-        broker.administration()
-                .replays()
-                .start(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
         bean.finish(voided, Result.OUTAGE, false);
         await().until(() -> broker.administration()
                         .messages(EndpointKind.QUEUE, "q")
@@ -150,7 +149,7 @@ class OutageTest {
         broker.flush(Broker.DEFAULT_VPN);
 
         assertThat(workFor(bean, 3)).containsExactlyInAnyOrder("a", "b", "c");
-        broker.administration().replays().cancel(EndpointKind.QUEUE, "q");
+        broker.replay().cancel(MANAGEMENT, EndpointKind.QUEUE, "q");
         assertThat(attempts()).isZero();
     }
 
@@ -233,7 +232,7 @@ class OutageTest {
         assertThat(done).hasSize(70);
         assertThat(attempts()).isZero();
         assertThat(health().reason()).contains("has failed 7 times");
-        assertThat(broker.vpn().browse(EndpointKind.QUEUE, "q", "").next()).isNotNull();
+        assertThat(broker.browse(EndpointKind.QUEUE, "q", "").next()).isNotNull();
     }
 
     @ParameterizedTest
@@ -359,7 +358,7 @@ class OutageTest {
         assertThat(health().reason()).contains("an administrator must resume it");
         service = Result.SUCCESS;
 
-        broker.administration().replays().start(EndpointKind.QUEUE, "q", ReplayRequest.consumedIn(period));
+        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, "q", ReplayRequest.consumedIn(period));
 
         await().pollInSameThread().untilAsserted(() -> {
             work(bean);
@@ -373,9 +372,8 @@ class OutageTest {
         pausedBean(type);
         broker.advance(Duration.ofSeconds(1));
 
-        DeliverySession other = broker.vpn()
-                .bind(new BindRequest(EndpointKind.QUEUE, "q", "other"))
-                .openSession();
+        ConsumerSession other =
+                broker.bind(new BindRequest(EndpointKind.QUEUE, "q", "other")).openSession();
 
         assertThat(Stream.generate(() -> TestVpn.text(TestVpn.next(other))).limit(3))
                 .containsExactlyInAnyOrder("a", "b", "c");
@@ -490,6 +488,6 @@ class OutageTest {
     }
 
     private Collection<Integer> deathCounts() {
-        return ScriptedBean.deadLetters(broker.vpn()).values();
+        return ScriptedBean.deadLetters(broker).values();
     }
 }

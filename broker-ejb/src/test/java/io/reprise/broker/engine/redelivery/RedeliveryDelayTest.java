@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.redelivery;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.engine.vpn.TestVpn.NOW;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.nextText;
@@ -9,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -17,6 +17,8 @@ import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -44,21 +46,21 @@ class RedeliveryDelayTest {
     }
 
     private void failNext() {
-        DeliverySession session = broker.consume("q");
-        session.release(next(session));
+        ConsumerSession session = broker.consume("q");
+        session.apply(next(session), DeliveryAction.FAIL);
         broker.awaitCommitter();
         session.close();
     }
 
-    private void prepareAndRollBack(DeliverySession session) {
+    private void prepareAndRollBack(ConsumerSession session) {
         BranchId branch = new BranchId(1, new byte[] {1}, new byte[] {1});
         broker.vpn.prepare(branch, new WorkUnit().acknowledge(next(session))).orThrow();
         broker.vpn.rollbackPrepared(branch).orThrow();
     }
 
-    private void assertRedeliveredAfter(Duration delay, DeliverySession session) {
+    private void assertRedeliveredAfter(Duration delay, ConsumerSession session) {
         broker.clock.advance(delay.minusMillis(1));
-        assertThat(session.receive(NOW)).isNull();
+        assertThat(receive(session, NOW)).isNull();
         broker.clock.advance(Duration.ofMillis(1));
         assertThat(next(session).deliveryCount()).isEqualTo(2);
     }
@@ -66,7 +68,7 @@ class RedeliveryDelayTest {
     @Test
     void aRollbackAfterPrepareWaitsForTheDelay() {
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
 
         prepareAndRollBack(session);
 
@@ -78,8 +80,8 @@ class RedeliveryDelayTest {
         broker.publish("q", "m");
         RedeliveryOverride override = new RedeliveryOverride(
                 Optional.empty(), Optional.empty(), Optional.of(7_000L), Optional.empty(), Optional.empty());
-        DeliverySession session = broker.vpn
-                .bind(new BindRequest(EndpointKind.QUEUE, "q", "c", "", Prefetch.INHERIT, override))
+        ConsumerSession session = broker.bind(
+                        new BindRequest(EndpointKind.QUEUE, "q", "c", "", Prefetch.INHERIT, override))
                 .openSession();
 
         prepareAndRollBack(session);
@@ -95,7 +97,7 @@ class RedeliveryDelayTest {
         assertThatThrownBy(() -> broker.administration.purge(EndpointKind.QUEUE, "q"))
                 .hasMessageContaining("disk full");
 
-        assertThat(broker.consume("q").receive(NOW)).isNull();
+        assertThat(receive(broker.consume("q"), NOW)).isNull();
         assertThat(broker.queueStatistics("q").delayedMsgCount()).isEqualTo(1);
         broker.clock.advance(Duration.ofSeconds(1));
         assertThat(nextText(broker.consume("q"))).isEqualTo("m");
@@ -129,12 +131,12 @@ class RedeliveryDelayTest {
         for (int i = 0; i < 3; i++) {
             broker.publish("q", "m" + i);
         }
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         for (int i = 0; i < 3; i++) {
-            session.release(next(session));
+            session.apply(next(session), DeliveryAction.FAIL);
             broker.awaitCommitter();
         }
-        assertThat(session.receive(NOW)).isNull();
+        assertThat(receive(session, NOW)).isNull();
 
         broker.clock.advance(Duration.ofSeconds(1));
 
@@ -148,7 +150,7 @@ class RedeliveryDelayTest {
         long due = broker.clock.millis() + 1_000;
 
         broker.clock.jump(Duration.ofSeconds(-59));
-        assertThat(broker.consume("q").receive(NOW)).isNull();
+        assertThat(receive(broker.consume("q"), NOW)).isNull();
         broker.clock.set(due);
 
         assertThat(nextText(broker.consume("q"))).isEqualTo("m");

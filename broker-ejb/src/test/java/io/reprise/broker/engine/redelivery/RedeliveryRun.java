@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.fixture.Consumers;
 import io.reprise.broker.engine.redelivery.RedeliveryModel.Copy;
 import io.reprise.broker.engine.redelivery.RedeliveryModel.Queue;
 import io.reprise.broker.engine.redelivery.RedeliveryModel.State;
@@ -19,6 +20,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -119,7 +121,7 @@ final class RedeliveryRun extends RedeliveryRunFixture {
                 (isDueForDeadLettering(copy) ? allowed : required).add(copy);
             }
         }
-        Delivery delivery = consumer.session.receive(NOW);
+        Delivery delivery = Consumers.receive(consumer.session, NOW);
         if (delivery == null) {
             if (!mayWaitForASoloAttempt(consumer)) {
                 assertThat(required)
@@ -192,7 +194,7 @@ final class RedeliveryRun extends RedeliveryRunFixture {
             if (rejecting) {
                 return broker.vpn.reject(unsettled.delivery()).await();
             }
-            unsettled.session().release(unsettled.delivery());
+            unsettled.session().apply(unsettled.delivery(), DeliveryAction.FAIL);
             return awaitOutcome();
         });
         boolean deadLettered = false;
@@ -300,7 +302,7 @@ final class RedeliveryRun extends RedeliveryRunFixture {
                 .filter(unsettled -> unsettled.session() == consumer.session)
                 .toList();
         for (int i = 1; i < own.size(); i++) {
-            own.get(i).session().release(own.get(i).delivery());
+            own.get(i).session().apply(own.get(i).delivery(), DeliveryAction.FAIL);
             broker.awaitCommitter();
             recordFailure(consumer, own.get(i).copy(), false);
             observer.observe(broker);

@@ -10,8 +10,6 @@ import io.reprise.broker.engine.store.AppendResult;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -22,6 +20,9 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -79,7 +80,7 @@ abstract class RedeliveryRunFixture implements AutoCloseable {
     }
 
     /** A delivery that a consumer has not settled yet. */
-    record UnsettledDelivery(Delivery delivery, Consumer consumer, DeliverySession session, Copy copy) {}
+    record UnsettledDelivery(Delivery delivery, Consumer consumer, ConsumerSession session, Copy copy) {}
 
     final class Consumer {
         final Queue queue;
@@ -87,8 +88,8 @@ abstract class RedeliveryRunFixture implements AutoCloseable {
         final int ownLimit;
 
         final List<UnsettledDelivery> unsettledDeliveries = new ArrayList<>();
-        Flow flow;
-        DeliverySession session;
+        ConsumerFlow flow;
+        ConsumerSession session;
 
         Consumer(Queue queue, int ownLimit) {
             this.queue = queue;
@@ -97,15 +98,14 @@ abstract class RedeliveryRunFixture implements AutoCloseable {
             this.session = flow.openSession();
         }
 
-        private Flow openFlow() {
+        private ConsumerFlow openFlow() {
             RedeliveryOverride override = new RedeliveryOverride(
                     ownLimit < 0 ? Optional.empty() : Optional.of(ownLimit),
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty());
-            return broker.vpn.bind(
-                    new BindRequest(EndpointKind.QUEUE, queue.name, "c", "", Prefetch.INHERIT, override));
+            return broker.bind(new BindRequest(EndpointKind.QUEUE, queue.name, "c", "", Prefetch.INHERIT, override));
         }
 
         void bind() {
@@ -244,7 +244,7 @@ abstract class RedeliveryRunFixture implements AutoCloseable {
 
     void releaseUncounted(UnsettledDelivery unsettled) {
         trace("giving back " + unsettled.copy());
-        unsettled.session().giveBack(unsettled.delivery());
+        unsettled.session().apply(unsettled.delivery(), DeliveryAction.RELEASE);
         RedeliveryModel.recordReturned(unsettled.copy());
         broker.awaitCommitter();
     }

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.redelivery;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.engine.vpn.TestVpn.NOW;
 import static io.reprise.broker.engine.vpn.TestVpn.SOON;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
@@ -14,8 +15,6 @@ import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -23,6 +22,9 @@ import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -54,12 +56,12 @@ class RedeliveryTest {
     @Test
     void failedAttemptIsCountedAndTheRedeliveryIsFlagged() {
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery first = next(session);
         assertThat(first.deliveryCount()).isEqualTo(1);
         assertThat(first.redelivered()).isFalse();
 
-        session.release(first);
+        session.apply(first, DeliveryAction.FAIL);
 
         Delivery second = next(session);
         assertThat(second.deliveryCount()).isEqualTo(2);
@@ -70,14 +72,14 @@ class RedeliveryTest {
     @Test
     void messageIsRedeliveredOnlyAfterItsCountIsStored() {
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery first = next(session);
         ScriptedStore.Gate gate = broker.script.holdAppends();
 
-        session.release(first);
+        session.apply(first, DeliveryAction.FAIL);
         gate.awaitReached();
 
-        assertThat(session.receive(NOW)).isNull();
+        assertThat(receive(session, NOW)).isNull();
         gate.open();
         assertThat(next(session).deliveryCount()).isEqualTo(2);
     }
@@ -85,49 +87,49 @@ class RedeliveryTest {
     @Test
     void failingADeliveryTwiceCountsOnce() {
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery first = next(session);
 
-        session.release(first);
-        session.release(first);
+        session.apply(first, DeliveryAction.FAIL);
+        session.apply(first, DeliveryAction.FAIL);
         session.close();
 
-        DeliverySession other = broker.consume("q");
+        ConsumerSession other = broker.consume("q");
         assertThat(next(other).deliveryCount()).isEqualTo(2);
         broker.awaitCommitter();
-        assertThat(other.receive(NOW)).isNull();
+        assertThat(receive(other, NOW)).isNull();
     }
 
     @Test
     void returnedDeliveryIsUncountedAndKeepsItsPosition() {
         broker.publish("q", "a");
         broker.publish("q", "b");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery first = next(session);
 
-        session.giveBack(first);
-        session.release(first);
-        session.giveBack(first);
+        session.apply(first, DeliveryAction.RELEASE);
+        session.apply(first, DeliveryAction.FAIL);
+        session.apply(first, DeliveryAction.RELEASE);
 
         Delivery again = next(session);
         assertThat(TestVpn.text(again)).isEqualTo("a");
         assertThat(again.deliveryCount()).isEqualTo(1);
         assertThat(nextText(session)).isEqualTo("b");
-        assertThat(session.receive(NOW)).isNull();
+        assertThat(receive(session, NOW)).isNull();
     }
 
     @Test
     void closingASessionCountsAnAttemptForItsUnsettledDeliveries() {
         broker.publish("q", "a");
         broker.publish("q", "b");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery acknowledged = next(session);
         next(session);
         broker.acknowledge(acknowledged);
 
         session.close();
 
-        DeliverySession other = broker.consume("q");
+        ConsumerSession other = broker.consume("q");
         broker.awaitCommitter();
         Delivery again = next(other);
         assertThat(TestVpn.text(again)).isEqualTo("b");
@@ -138,16 +140,16 @@ class RedeliveryTest {
     void aClosedFlowsDeliveriesMayStillBeSettled() {
         broker.publish("q", "a");
         broker.publish("q", "b");
-        Flow flow = broker.bind("q");
-        DeliverySession session = flow.openSession();
+        ConsumerFlow flow = broker.bind("q");
+        ConsumerSession session = flow.openSession();
         Delivery a = next(session);
         Delivery b = next(session);
 
         flow.close();
 
-        assertThat(session.receive(SOON)).isNull();
+        assertThat(receive(session, SOON)).isNull();
         broker.acknowledge(a);
-        session.release(b);
+        session.apply(b, DeliveryAction.FAIL);
         assertThat(next(broker.consume("q")).deliveryCount()).isEqualTo(2);
         assertThat(broker.spooled("q")).isEqualTo(1);
     }
@@ -155,9 +157,9 @@ class RedeliveryTest {
     @Test
     void aRestartKeepsCounts() {
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
-        session.release(next(session));
-        session.release(next(session));
+        ConsumerSession session = broker.consume("q");
+        session.apply(next(session), DeliveryAction.FAIL);
+        session.apply(next(session), DeliveryAction.FAIL);
         broker.awaitCommitter();
 
         broker = broker.restarted();
@@ -175,17 +177,17 @@ class RedeliveryTest {
         broker = TestVpn.start(SHORT_TIMEOUT);
         createQueue();
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery delivery = next(session);
         ScriptedStore.Gate gate = broker.script.holdAppends();
 
         assertThat(broker.vpn.commit(WorkUnit.acknowledging(delivery))).isInstanceOf(CommitOutcome.Unknown.class);
-        session.release(delivery);
+        session.apply(delivery, DeliveryAction.FAIL);
         gate.open();
         broker.awaitCommitter();
 
         assertThat(broker.spooled("q")).isZero();
-        assertThat(session.receive(NOW)).isNull();
+        assertThat(receive(session, NOW)).isNull();
         assertThat(broker.queueStatistics("q").inFlightMsgCount()).isZero();
     }
 
@@ -195,13 +197,13 @@ class RedeliveryTest {
         broker = TestVpn.start(SHORT_TIMEOUT);
         createQueue();
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery delivery = next(session);
         ScriptedStore.Gate gate = broker.script.holdAppends();
 
         assertThat(broker.vpn.commit(WorkUnit.acknowledging(delivery))).isInstanceOf(CommitOutcome.Unknown.class);
         broker.rows().refuseNextAppend("disk full");
-        session.release(delivery);
+        session.apply(delivery, DeliveryAction.FAIL);
         gate.open();
 
         assertThat(next(session).deliveryCount()).isEqualTo(2);
@@ -214,8 +216,8 @@ class RedeliveryTest {
     @Test
     void failureNeverOvertakesAnEarlierAcknowledgement() throws Exception {
         broker.publish("q", "m");
-        Flow flow = broker.bind("q");
-        DeliverySession session = flow.openSession();
+        ConsumerFlow flow = broker.bind("q");
+        ConsumerSession session = flow.openSession();
         Delivery delivery = next(session);
         ScriptedStore.Gate gate = broker.script.holdAppends();
         PendingOutcome blocker = broker.vpn.submit(WorkUnit.publishing(message("elsewhere", "x")));
@@ -237,13 +239,13 @@ class RedeliveryTest {
         broker.awaitCommitter();
         assertThat(broker.spooled("q")).isZero();
         assertThat(broker.spooled("out")).isEqualTo(1);
-        assertThat(broker.consume("q").receive(NOW)).isNull();
+        assertThat(receive(broker.consume("q"), NOW)).isNull();
     }
 
     @Test
     void attemptIsCountedIfItsSessionClosesAndItsTransactionIsRejected() {
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery delivery = next(session);
         ScriptedStore.Gate gate = broker.script.holdAppends();
         PendingOutcome blocker = broker.vpn.submit(WorkUnit.publishing(message("elsewhere", "x")));
@@ -262,14 +264,14 @@ class RedeliveryTest {
     @Test
     void failureThatCannotBeStoredIsStillRedeliveredAndCounted() {
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         broker.rows().refuseNextAppend("disk full");
 
-        session.release(next(session));
+        session.apply(next(session), DeliveryAction.FAIL);
 
         Delivery second = next(session);
         assertThat(second.deliveryCount()).isEqualTo(2);
-        session.release(second);
+        session.apply(second, DeliveryAction.FAIL);
         broker.awaitCommitter();
         broker = broker.restarted();
         assertThat(next(broker.consume("q")).deliveryCount()).isEqualTo(3);
@@ -278,11 +280,11 @@ class RedeliveryTest {
     @Test
     void inDoubtMessageIsRedeliveredOnRollbackAndRemovedOnCommit() {
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         broker.vpn.prepare(BRANCH, WorkUnit.acknowledging(next(session))).orThrow();
         assertThat(broker.queueStatistics("q").inDoubtMsgCount()).isEqualTo(1);
         assertThat(broker.queueStatistics("q").inFlightMsgCount()).isZero();
-        assertThat(session.receive(NOW)).isNull();
+        assertThat(receive(session, NOW)).isNull();
 
         broker.vpn.rollbackPrepared(BRANCH).orThrow();
 
@@ -296,16 +298,16 @@ class RedeliveryTest {
     @Test
     void closingASessionDoesNotRedeliverAnInDoubtMessage() {
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery delivery = next(session);
         broker.vpn.prepare(BRANCH, WorkUnit.acknowledging(delivery)).orThrow();
 
-        session.release(delivery);
+        session.apply(delivery, DeliveryAction.FAIL);
         session.close();
         broker.awaitCommitter();
 
-        DeliverySession other = broker.consume("q");
-        assertThat(other.receive(NOW)).isNull();
+        ConsumerSession other = broker.consume("q");
+        assertThat(receive(other, NOW)).isNull();
         broker.vpn.rollbackPrepared(BRANCH).orThrow();
         assertThat(next(other).deliveryCount()).isEqualTo(2);
     }
@@ -313,9 +315,9 @@ class RedeliveryTest {
     @Test
     void rejectsAnAcknowledgementAfterAFailureAndIgnoresARepeatedOne() {
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery first = next(session);
-        session.release(first);
+        session.apply(first, DeliveryAction.FAIL);
         Delivery second = next(session);
 
         assertThat(broker.vpn.commit(WorkUnit.acknowledging(first))).isInstanceOf(CommitOutcome.Rejected.class);
@@ -334,12 +336,12 @@ class RedeliveryTest {
             broker.vpn.submit(WorkUnit.publishing(message("q", "m" + i)));
         }
         broker.awaitCommitter();
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery inFlight = next(session);
 
         assertThat(broker.administration.purge(EndpointKind.QUEUE, "q")).isEqualTo(1_499);
 
-        session.release(inFlight);
+        session.apply(inFlight, DeliveryAction.FAIL);
         assertThat(next(session).deliveryCount()).isEqualTo(2);
         broker.acknowledge(broker.publishAndReceive(session, "q", "after"));
         assertThat(broker.spooled("q")).isEqualTo(1);
@@ -365,12 +367,12 @@ class RedeliveryTest {
         gate.awaitReached();
         assertThat(purge.get(SOON_SECONDS, TimeUnit.SECONDS)).contains("did not answer");
 
-        DeliverySession session = broker.consume("q");
-        assertThat(session.receive(NOW)).isNull();
+        ConsumerSession session = broker.consume("q");
+        assertThat(receive(session, NOW)).isNull();
         gate.open();
         broker.awaitCommitter();
 
-        assertThat(session.receive(NOW)).isNull();
+        assertThat(receive(session, NOW)).isNull();
         assertThat(broker.spooled("q")).isZero();
     }
 
@@ -413,16 +415,16 @@ class RedeliveryTest {
         reading.open();
 
         assertThat(purge.get(SOON_SECONDS, TimeUnit.SECONDS)).as("refused").isTrue();
-        DeliverySession other = broker.consume("q");
+        ConsumerSession other = broker.consume("q");
         assertThat(nextText(other)).isEqualTo("m1");
         assertThat(nextText(other)).isEqualTo("m2");
-        assertThat(other.receive(NOW)).isNull();
+        assertThat(receive(other, NOW)).isNull();
     }
 
     @Test
     void closingASessionDuringReceiveReturnsNullAndLosesNothing() throws Exception {
-        DeliverySession session = broker.consume("q");
-        Future<Delivery> receiving = broker.inBackground(() -> session.receive(TOO_LATE));
+        ConsumerSession session = broker.consume("q");
+        Future<Delivery> receiving = broker.inBackground(() -> receive(session, TOO_LATE));
 
         session.close();
 
@@ -438,9 +440,9 @@ class RedeliveryTest {
         broker = TestVpn.start(settings -> settings.withCacheBytes(0));
         createQueue();
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         ScriptedStore.Gate gate = broker.script.holdReads();
-        Future<Delivery> receiving = broker.inBackground(() -> session.receive(TOO_LATE));
+        Future<Delivery> receiving = broker.inBackground(() -> receive(session, TOO_LATE));
         gate.awaitReached();
 
         session.close();
@@ -457,9 +459,9 @@ class RedeliveryTest {
         broker = TestVpn.start(settings -> settings.withCacheBytes(0));
         createQueue();
         broker.publish("q", "m");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         ScriptedStore.Gate gate = broker.script.holdReads();
-        Future<Delivery> receiving = broker.inBackground(() -> session.receive(TOO_LATE));
+        Future<Delivery> receiving = broker.inBackground(() -> receive(session, TOO_LATE));
         gate.awaitReached();
 
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "q");
@@ -470,10 +472,10 @@ class RedeliveryTest {
 
     @Test
     void interruptedReceiveReturnsNullAndKeepsTheInterruptFlag() throws Exception {
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Future<Boolean> receiving = broker.inBackground(() -> {
             Thread.currentThread().interrupt();
-            return session.receive(TOO_LATE) == null && Thread.interrupted();
+            return receive(session, TOO_LATE) == null && Thread.interrupted();
         });
 
         assertThat(receiving.get(SOON_SECONDS, TimeUnit.SECONDS)).isTrue();

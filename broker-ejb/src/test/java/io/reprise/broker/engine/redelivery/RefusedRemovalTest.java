@@ -11,7 +11,6 @@ import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ActionCounts;
 import io.reprise.broker.model.management.ActionOutcome;
@@ -23,6 +22,7 @@ import io.reprise.broker.model.management.RetryResult;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.Map;
@@ -41,7 +41,7 @@ class RefusedRemovalTest extends QueueFixture {
                         .dmqEligible(false)
                         .build())
                 .orThrow();
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery failed = TestVpn.next(session);
         broker.vpn.fail(failed).await().orThrow();
 
@@ -54,7 +54,7 @@ class RefusedRemovalTest extends QueueFixture {
     @Test
     void anEndpointKeepsAtMost256PendingActions() {
         publishMany(257);
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery first = TestVpn.next(session);
         for (int i = 0; i < 256; i++) {
             assertThat(act(TestVpn.next(session).msgId(), DELETE)).isEqualTo(ActionOutcome.PENDING);
@@ -89,7 +89,7 @@ class RefusedRemovalTest extends QueueFixture {
 
     @Test
     void aPendingMoveThatCannotReadKeepsTheMessage() {
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery delivery = broker.publishAndReceive(session, "t", "kept");
         assertThat(act(delivery.msgId(), new MessageAction.Move(DMQ))).isEqualTo(ActionOutcome.PENDING);
 
@@ -130,7 +130,7 @@ class RefusedRemovalTest extends QueueFixture {
 
     @Test
     void overflowEvictsNoMessageInFlight() {
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         long first = broker.publishAndReceive(session, "t", "a".repeat(1_200)).msgId();
         long second = broker.publishAndReceive(session, "t", "b".repeat(1_200)).msgId();
         change("q", Map.of("maxMsgSpoolBytes", 2_000, "overflowPolicy", "discardOld"));

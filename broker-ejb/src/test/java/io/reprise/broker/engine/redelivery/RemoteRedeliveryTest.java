@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.reprise.broker.engine.fixture.ReceiverFixture;
 import io.reprise.broker.engine.fixture.RecordingHandler;
 import io.reprise.broker.model.consumer.Outcome;
-import io.reprise.broker.model.consumer.RemoteConnection;
-import io.reprise.broker.model.consumer.RemoteReceiver;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.AlarmCode;
@@ -15,6 +13,10 @@ import io.reprise.broker.model.management.EndpointCondition;
 import io.reprise.broker.model.management.EndpointHealth;
 import io.reprise.broker.model.management.Statistic;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConnectionEnd;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.NetworkReceiver;
+import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.vpn.Broker;
 import java.time.Duration;
@@ -33,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * strike. Prefetch then pauses while a suspect message is sent alone, as a probe.
  */
 class RemoteRedeliveryTest extends ReceiverFixture {
-    private record Link(RemoteConnection connection, RemoteReceiver receiver, RecordingHandler handler) {
+    private record Link(NetworkReceivers connection, NetworkReceiver receiver, RecordingHandler handler) {
         List<String> received() {
             return handler.received();
         }
@@ -47,10 +49,10 @@ class RemoteRedeliveryTest extends ReceiverFixture {
         return attach(broker.vpn().openRemoteConnection(tasks), "q");
     }
 
-    private Link attach(RemoteConnection connection, String queue) {
+    private Link attach(NetworkReceivers connection, String queue) {
         run();
         RecordingHandler handler = new RecordingHandler();
-        RemoteReceiver receiver = connection.attach(bind(queue), handler);
+        NetworkReceiver receiver = connection.attach(bind(queue), handler);
         receiver.addCredit(100);
         run();
         return new Link(connection, receiver, handler);
@@ -63,7 +65,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
 
     private void crash(int times) {
         for (int i = 0; i < times; i++) {
-            connect().connection.lost();
+            connect().connection.end(ConnectionEnd.LOST);
         }
     }
 
@@ -76,7 +78,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
     void anOrderlyCloseReturnsOpenDeliveriesUnchanged() {
         publish("q", "a", "b");
 
-        connect().connection.close();
+        connect().connection.end(ConnectionEnd.CLOSED);
 
         assertThat(connect().received()).containsExactly("a:1", "b:1");
     }
@@ -133,7 +135,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
         publish("q", "a", "b", "c");
         Link failing = connect();
         IntStream.range(0, 3).forEach(index -> settle(failing, index, Outcome.FAIL));
-        failing.connection.close();
+        failing.connection.end(ConnectionEnd.CLOSED);
         publish("q", "d", "e", "f", "g");
         advance(1_000);
 
@@ -142,7 +144,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
             Link link = connect();
             processed.add(link.received().get(0));
             settle(link, 0, Outcome.ACCEPT);
-            link.connection.close();
+            link.connection.end(ConnectionEnd.CLOSED);
         }
 
         assertThat(processed).containsExactly("a:2", "d:1", "e:1", "f:1", "b:2", "g:1", "c:2");
@@ -170,7 +172,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
         crash(1);
         publish("r", "more");
         for (int i = 0; i < 2; i++) {
-            attach(broker.vpn().openRemoteConnection(tasks), "r").connection.lost();
+            attach(broker.vpn().openRemoteConnection(tasks), "r").connection.end(ConnectionEnd.LOST);
         }
         publish("dead", "open");
         Link busy = attach(broker.vpn().openRemoteConnection(tasks), "dead");
@@ -203,7 +205,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
         advance(1);
         assertThat(link.received()).hasSize(3);
 
-        link.connection.lost();
+        link.connection.end(ConnectionEnd.LOST);
         assertThat(backlog("q")).containsExactly("a:" + strikes, "b:0", "c:0");
     }
 
@@ -217,7 +219,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
         advance(1_000);
         assertThat(other.received()).containsExactly("b:1");
 
-        link.connection.lost();
+        link.connection.end(ConnectionEnd.LOST);
 
         assertThat(backlog("q")).containsExactly("a:0");
     }
@@ -228,7 +230,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
         crash(1);
         Link link = connect();
 
-        link.receiver.drain();
+        link.receiver.drain(link.handler.drains::add);
         run();
 
         assertThat(link.received()).hasSize(3);
@@ -247,7 +249,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
         for (int poll = 0; poll < 4; poll++) {
             assertThat(link.received()).containsExactly("held:1");
             link.receiver.addCredit(1);
-            link.receiver.drain();
+            link.receiver.drain(link.handler.drains::add);
             run();
             advance(400);
         }
@@ -261,9 +263,9 @@ class RemoteRedeliveryTest extends ReceiverFixture {
 
         for (int i = 0; i < 3; i++) {
             Link link = connect();
-            link.receiver.enlist(link.token(0));
+            link.receiver.apply(link.token(0), DeliveryAction.ENLIST);
             run();
-            link.connection.lost();
+            link.connection.end(ConnectionEnd.LOST);
         }
         crash(1);
 
@@ -275,8 +277,8 @@ class RemoteRedeliveryTest extends ReceiverFixture {
     void aTransactionOutlivesItsLink() {
         publish("q", "a", "b");
         Link link = connect();
-        Delivery enlisted = Objects.requireNonNull(link.receiver.enlist(link.token(0)));
-        link.receiver.enlist(link.token(1));
+        Delivery enlisted = Objects.requireNonNull(link.receiver.apply(link.token(0), DeliveryAction.ENLIST));
+        link.receiver.apply(link.token(1), DeliveryAction.ENLIST);
         link.receiver.close();
 
         broker.vpn().commit(WorkUnit.acknowledging(enlisted)).orThrow();
@@ -288,7 +290,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
     @Test
     void brokerStopFlagsMessagesAsPossiblyDeliveredWithoutBlamingThem() {
         publish("q", "a");
-        connect().connection.abort();
+        connect().connection.end(ConnectionEnd.ABORTED);
         run();
         broker = broker.restarted();
         assertThat(connect().received()).containsExactly("a:1?");
@@ -337,9 +339,9 @@ class RemoteRedeliveryTest extends ReceiverFixture {
     void aDeliveryThatItsProtocolResumesIsNeitherCountedNorFlaggedAtConnectionLoss() {
         publish("q", "a");
         Link link = connect();
-        link.receiver.exempt(link.token(0));
+        link.receiver.apply(link.token(0), DeliveryAction.EXEMPT);
 
-        link.connection.lost();
+        link.connection.end(ConnectionEnd.LOST);
 
         assertThat(connect().received()).containsExactly("a:1");
     }
@@ -349,7 +351,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
         publish("q", "a");
         Link link = connect();
 
-        link.receiver.withhold(link.token(0));
+        link.receiver.apply(link.token(0), DeliveryAction.WITHHOLD);
         publish("q", "b");
         run();
 

@@ -9,12 +9,11 @@ import io.reprise.broker.engine.fixture.SteadyState;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicName;
@@ -54,7 +53,7 @@ class RetryShareTest {
     })
     void untriedMessagesGetThreeOfFourDeliveries(String type, String selector, int failing) {
         createQueue(type, Map.of());
-        DeliverySession session = bind(selector).openSession();
+        ConsumerSession session = bind(selector).openSession();
         publish("bad", failing);
         publish("good", 10);
 
@@ -83,7 +82,7 @@ class RetryShareTest {
 
         StringBuilder seen = new StringBuilder();
         for (int i = 0; i < 8; i++) {
-            try (Flow flow = bind("")) {
+            try (ConsumerFlow flow = bind("")) {
                 seen.append(work(flow.openSession(), 1));
             }
         }
@@ -96,7 +95,7 @@ class RetryShareTest {
         createQueue("plain", Map.of());
         failAtOnce(20);
         publish("good", 9);
-        ConsumerSession remote = new EngineConnection().openSession(broker.bindFlow("q"));
+        ConsumerSession remote = new EngineConnection().openSession(broker.bind("q"));
 
         StringBuilder processed = new StringBuilder();
         for (int i = 0; i < 8; i++) {
@@ -118,8 +117,8 @@ class RetryShareTest {
         failAtOnce(20);
         publish("good", 6);
         IntStream.range(0, 24).forEach(i -> publish("good", "other", 1));
-        DeliverySession slow = bind("JMSPriority = 4").openSession();
-        DeliverySession fast = bind("JMSPriority = 1").openSession();
+        ConsumerSession slow = bind("JMSPriority = 4").openSession();
+        ConsumerSession fast = bind("JMSPriority = 1").openSession();
 
         StringBuilder seen = new StringBuilder();
         for (int i = 0; i < 8; i++) {
@@ -159,7 +158,7 @@ class RetryShareTest {
         createQueue("exclusive", Map.of("redeliveryDelayOrderEnabled", true));
         failAtOnce(2);
         publish("good", 1);
-        List<DeliverySession> open =
+        List<ConsumerSession> open =
                 Stream.generate(bind("")::openSession).limit(sessions).toList();
 
         assertThat(String.join(" ", broker.drain(open.get(0)))).isEqualTo(order);
@@ -179,7 +178,7 @@ class RetryShareTest {
         createQueue("plain", Map.of());
         failAtOnce(5);
         publish("good", 4);
-        DeliverySession stuck = broker.consume("q");
+        ConsumerSession stuck = broker.consume("q");
         assertThat(work(stuck, 2)).isEqualTo("ru");
 
         assertThat(work(broker.consume("q"), 5)).isEqualTo("uurur");
@@ -212,8 +211,8 @@ class RetryShareTest {
                 "t");
     }
 
-    private Flow bind(String selector) {
-        return broker.vpn.bind(
+    private ConsumerFlow bind(String selector) {
+        return broker.bind(
                 new BindRequest(EndpointKind.QUEUE, "q", "c", selector, Prefetch.INHERIT, RedeliveryOverride.NONE));
     }
 
@@ -233,8 +232,8 @@ class RetryShareTest {
 
     private void failAtOnce(int count) {
         publish("bad", count);
-        try (Flow flow = bind("");
-                DeliverySession session = flow.openSession()) {
+        try (ConsumerFlow flow = bind("");
+                ConsumerSession session = flow.openSession()) {
             IntStream.range(0, count).forEach(i -> TestVpn.next(session));
         }
         broker.awaitCommitter();
@@ -242,13 +241,13 @@ class RetryShareTest {
     }
 
     /** Returns a {@code u} for each untried message, and an {@code r} for each retry. */
-    private String work(DeliverySession session, int deliveries) {
+    private String work(ConsumerSession session, int deliveries) {
         StringBuilder seen = new StringBuilder();
         for (int i = 0; i < deliveries; i++) {
             Delivery delivery = TestVpn.next(session);
             seen.append(delivery.redelivered() ? 'r' : 'u');
             if (TestVpn.text(delivery).equals("bad")) {
-                session.release(delivery);
+                session.apply(delivery, DeliveryAction.FAIL);
             } else {
                 broker.acknowledge(delivery);
             }

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.redelivery;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,7 +12,6 @@ import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.management.ActionCounts;
@@ -25,6 +25,8 @@ import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.List;
@@ -44,7 +46,7 @@ class SingleMessageActionsTest {
     private static final MessageAction MOVE = new MessageAction.Move("parked");
 
     private InMemoryBroker broker = InMemoryBroker.start();
-    private DeliverySession session;
+    private ConsumerSession session;
     private long poison;
 
     @BeforeEach
@@ -56,9 +58,7 @@ class SingleMessageActionsTest {
                 .commit(WorkUnit.publishing(TestVpn.message("q", "poison")))
                 .orThrow()
                 .firstMsgId();
-        session = broker.vpn()
-                .bind(new BindRequest(EndpointKind.QUEUE, "q", "test"))
-                .openSession();
+        session = broker.bind(new BindRequest(EndpointKind.QUEUE, "q", "test")).openSession();
     }
 
     @AfterEach
@@ -99,7 +99,7 @@ class SingleMessageActionsTest {
         assertThat(actNow(action)).isEqualTo(ActionOutcome.PENDING);
         assertThat(messages("q").message(poison).flatMap(MessageView::pendingAction))
                 .contains(action);
-        session.release(running);
+        session.apply(running, DeliveryAction.FAIL);
 
         assertThat(TestVpn.text(TestVpn.next(session))).isEqualTo("good");
         awaitCounts(1, action == DEAD_LETTER ? 1 : 0, action == MOVE ? 1 : 0);
@@ -114,7 +114,7 @@ class SingleMessageActionsTest {
         CompletableFuture<Void> consumer = CompletableFuture.runAsync(() -> {
             for (Delivery next = TestVpn.next(session); next.msgId() == poison; next = TestVpn.next(session)) {
                 next.recordFailure(new DeliveryFailure("E", "bad"));
-                session.release(next);
+                session.apply(next, DeliveryAction.FAIL);
             }
         });
         InMemoryCluster.soon()
@@ -168,11 +168,9 @@ class SingleMessageActionsTest {
         TestVpn.next(session);
         assertThat(actNow(DELETE)).isEqualTo(ActionOutcome.PENDING);
 
-        broker.administration()
-                .replays()
-                .start(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
 
-        session.release(TestVpn.next(session));
+        session.apply(TestVpn.next(session), DeliveryAction.FAIL);
         Delivery copy = TestVpn.next(session);
         assertThat(copy.msgId()).isEqualTo(poison);
         assertThat(copy.replay()).isPositive();
@@ -207,7 +205,7 @@ class SingleMessageActionsTest {
         Delivery running = TestVpn.next(session);
         assertThat(actNow(MOVE)).isEqualTo(ActionOutcome.PENDING);
 
-        session.release(running);
+        session.apply(running, DeliveryAction.FAIL);
 
         assertThat(TestVpn.next(session).deliveryCount()).isEqualTo(2);
     }
@@ -227,8 +225,7 @@ class SingleMessageActionsTest {
                     .build();
             broker.vpn().commit(WorkUnit.publishing(message)).orThrow();
         }
-        session = broker.vpn()
-                .bind(new BindRequest(EndpointKind.QUEUE, "keyed", "test"))
+        session = broker.bind(new BindRequest(EndpointKind.QUEUE, "keyed", "test"))
                 .openSession();
         Delivery running = TestVpn.next(session);
         long first = running.msgId();
@@ -236,7 +233,7 @@ class SingleMessageActionsTest {
         // The refusal races with the next delivery, so a single round could miss a fault.
         for (int round = 0; round < 20; round++) {
             assertThat(messages("keyed").act(first, MOVE, Duration.ZERO)).isEqualTo(ActionOutcome.PENDING);
-            session.release(running);
+            session.apply(running, DeliveryAction.FAIL);
             running = TestVpn.next(session);
             assertThat(running.msgId()).isEqualTo(first);
         }
@@ -259,20 +256,20 @@ class SingleMessageActionsTest {
     void aBulkActionTakesAMessageInFlightOnlyIfItHasFailedBefore() {
         Delivery first = TestVpn.next(session);
         assertThat(messages("q").actOnAll("", DEAD_LETTER, Duration.ZERO)).isEqualTo(new ActionCounts(0, 0));
-        session.release(first);
+        session.apply(first, DeliveryAction.FAIL);
         Delivery second = TestVpn.next(session);
 
         assertThat(messages("q").actOnAll("JMSPriority = 0", DEAD_LETTER, Duration.ZERO))
                 .isEqualTo(new ActionCounts(0, 0));
         assertThat(messages("q").actOnAll("", DEAD_LETTER, Duration.ZERO)).isEqualTo(new ActionCounts(0, 1));
 
-        session.release(second);
+        session.apply(second, DeliveryAction.FAIL);
         awaitCounts(0, 1, 0);
     }
 
     @Test
     void aBoundSparesANewerMessageThatIsBeingRedelivered() {
-        session.release(TestVpn.next(session));
+        session.apply(TestVpn.next(session), DeliveryAction.FAIL);
         long running = TestVpn.next(session).msgId();
 
         assertThat(messages("q").actOnSelected(new MessageSelection("", "", running - 1), DELETE, Duration.ZERO))

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.redelivery;
 
+import static io.reprise.broker.engine.fixture.Consumers.receiveNow;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.nextText;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
@@ -16,7 +17,6 @@ import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -26,6 +26,8 @@ import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,12 +74,12 @@ class TimeToLiveTest {
                         .with(EndpointAttributes.RESPECT_TTL_ENABLED, respected),
                 "q");
         broker.publish(message("m", Duration.ofSeconds(senderTtl)));
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
 
         broker.clock.advance(Duration.ofSeconds(expectedLifetime == 0 ? 1_000 : expectedLifetime)
                 .minusMillis(1));
         Delivery before = next(session);
-        session.giveBack(before);
+        session.apply(before, DeliveryAction.RELEASE);
         assertThat(before.expirationMillis()).isEqualTo(expectedLifetime == 0 ? 0 : broker.clock.millis() + 1);
         broker.clock.advance(Duration.ofMillis(1));
 
@@ -102,7 +104,7 @@ class TimeToLiveTest {
         broker.clock.advance(Duration.ofSeconds(20));
         broker.backgroundTasks.runAll();
 
-        assertThat(broker.vpn.browse(EndpointKind.QUEUE, "q", "").next())
+        assertThat(broker.browse(EndpointKind.QUEUE, "q", "").next())
                 .extracting(StoredMessage::expirationMillis)
                 .isEqualTo(0L);
         assertThat(broker.drain(broker.consume("q"))).containsExactly("sender's limit", "endpoint's limit");
@@ -143,7 +145,7 @@ class TimeToLiveTest {
 
         broker.change("q", EndpointAttributes.RESPECT_TTL_ENABLED, false);
 
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         assertThat(broker.drain(session)).isEmpty();
         broker.clock.advance(Duration.ofSeconds(15));
         assertThat(broker.drain(session)).containsExactly("m");
@@ -205,13 +207,13 @@ class TimeToLiveTest {
     void inFlightMessageExpiresOnlyAfterItIsReturned() {
         broker.createQueue("q", "q");
         broker.publish(message("m", Duration.ofSeconds(5)));
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery inFlight = next(session);
         broker.clock.advance(Duration.ofSeconds(6));
 
         broker.backgroundTasks.runAll();
         assertThat(broker.spooled("q")).isEqualTo(1);
-        session.release(inFlight);
+        session.apply(inFlight, DeliveryAction.FAIL);
         broker.awaitCommitter();
         broker.backgroundTasks.runAll();
 
@@ -240,7 +242,7 @@ class TimeToLiveTest {
             broker.vpn.submit(WorkUnit.publishing(message("m" + i, Duration.ofSeconds(10))));
         }
         broker.awaitCommitter();
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         List<Delivery> inFlight = new ArrayList<>();
         for (int i = 0; i < 1_200; i++) {
             inFlight.add(next(session));
@@ -341,7 +343,7 @@ class TimeToLiveTest {
     void rejectedRemovalAtDeliveryTimeIsRetried() {
         broker.createQueue("q", "q");
         broker.publish(message("m", Duration.ofSeconds(5)));
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         broker.clock.advance(Duration.ofSeconds(5));
         broker.rows().refuseNextAppend("disk full");
 
@@ -363,7 +365,7 @@ class TimeToLiveTest {
 
         broker = broker.restarted();
 
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         assertThat(next(session).expirationMillis()).isZero();
         assertThat(next(session).expirationMillis()).isEqualTo(Long.MAX_VALUE);
     }
@@ -391,7 +393,7 @@ class TimeToLiveTest {
 
         broker.publish(message("second", Duration.ofSeconds(5)));
 
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         next(session);
         Delivery second = next(session);
         assertThat(second.spooledTimeMillis()).isEqualTo(firstMillis);
@@ -410,7 +412,7 @@ class TimeToLiveTest {
         broker.backgroundTasks.runAll();
         broker.publish(message("later", Duration.ZERO));
 
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         assertThat(TestVpn.text(next(session))).isEqualTo("m");
         assertThat(next(session).spooledTimeMillis()).isCloseTo(database.millis(), within(60_000L));
         assertThat(broker.isClockRefused()).isTrue();
@@ -422,10 +424,11 @@ class TimeToLiveTest {
         broker = TestVpn.start(settings -> settings.withCacheBytes(0));
         broker.createQueue("q", "q");
         broker.publish(message("m", Duration.ZERO));
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         broker.rows().failNext(InMemoryVpnStore.Call.READ, InMemoryVpnStore.Fault.NOT_DONE);
 
-        org.assertj.core.api.Assertions.assertThatThrownBy(session::receiveNow).isInstanceOf(BrokerException.class);
+        org.assertj.core.api.Assertions.assertThatThrownBy(() -> receiveNow(session))
+                .isInstanceOf(BrokerException.class);
 
         assertThat(broker.queueStatistics("q").inFlightMsgCount()).isZero();
         assertThat(next(session).deliveryCount()).isEqualTo(1);

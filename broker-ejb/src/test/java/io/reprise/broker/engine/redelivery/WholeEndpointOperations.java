@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.redelivery;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,13 +12,13 @@ import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.OverflowPolicy;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.topic.TopicName;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -38,7 +39,7 @@ final class WholeEndpointOperations {
     private static final long PAUSE_NANOS = 2_000_000;
 
     private final ScalingBroker broker;
-    private final VpnAdministration administration;
+    private final AdministrationSpi administration;
     private final int messages;
     private final EndpointSettings large;
     private final Map<String, Double> longestMillis = new LinkedHashMap<>();
@@ -107,7 +108,7 @@ final class WholeEndpointOperations {
 
     private void replay() {
         measure("start a replay", () -> {
-            administration.replays().start(QUEUE, "b", ReplayRequest.from(new ReplayStart.Beginning()));
+            broker.engine().replay().start(MANAGEMENT, QUEUE, "b", ReplayRequest.from(new ReplayStart.Beginning()));
             awaitUntil(() -> broker.core()
                     .callOnCommitter(state ->
                             Objects.requireNonNull(state.endpoint(endpoint("b").id()))
@@ -115,7 +116,7 @@ final class WholeEndpointOperations {
                                     > 0));
         });
         measure("cancel it", () -> {
-            administration.replays().cancel(QUEUE, "b");
+            broker.engine().replay().cancel(MANAGEMENT, QUEUE, "b");
             broker.core().awaitLoaded(endpoint("b").id());
         });
         measure("end a replay that keeps the backlog", () -> replayNothing("d", true));
@@ -123,14 +124,16 @@ final class WholeEndpointOperations {
     }
 
     private void replayNothing(String queue, boolean keepBacklog) {
-        administration
-                .replays()
+        broker.engine()
+                .replay()
                 .start(
+                        MANAGEMENT,
                         QUEUE,
                         queue,
                         new ReplayRequest(
                                 new ReplayStart.FromTime(Instant.now()), new ReplayEnd.WholeLog(), 0, "", keepBacklog));
-        awaitUntil(() -> administration.replays().status(QUEUE, queue).state() == ReplayState.COMPLETE);
+        awaitUntil(
+                () -> broker.engine().replay().status(MANAGEMENT, QUEUE, queue).state() == ReplayState.COMPLETE);
         broker.core().awaitLoaded(endpoint(queue).id());
         awaitReleased();
         assertThat(holdings(queue).total()).isEqualTo(keepBacklog ? messages : 0);

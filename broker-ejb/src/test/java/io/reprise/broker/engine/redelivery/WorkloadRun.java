@@ -70,7 +70,7 @@ final class WorkloadRun {
             }
             return new Totals(
                     done,
-                    ScriptedBean.deadLetters(broker.vpn()).keySet().stream()
+                    ScriptedBean.deadLetters(broker).keySet().stream()
                             .filter(text -> !workload.isPoison(Integer.parseInt(text)))
                             .count());
         }

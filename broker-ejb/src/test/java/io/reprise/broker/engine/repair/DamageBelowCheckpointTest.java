@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.repair;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -89,7 +90,7 @@ class DamageBelowCheckpointTest {
 
     @Test
     void aReplayReportsWhatItSkips() {
-        broker.administration.replays().start(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
         await().until(() -> replay().state() == ReplayState.PENDING_COMPLETE);
         broker.awaitCommitter();
 
@@ -103,7 +104,7 @@ class DamageBelowCheckpointTest {
     }
 
     private ReplayStatus replay() {
-        return broker.administration.replays().status(EndpointKind.QUEUE, "q");
+        return broker.replay().status(MANAGEMENT, EndpointKind.QUEUE, "q");
     }
 
     private EndpointMessages messages() {

@@ -45,9 +45,9 @@ class DamagedVpnTest {
     @BeforeEach
     void publishThreeMessages() {
         node.broker.createVpn(VpnName.of(VPN), VpnSettings.DEFAULTS);
-        node.api.administration(VPN).createEndpoint(EndpointKind.QUEUE, "q", TestVpn.queue(), TestVpn.filters("t"));
+        node.broker.administration(VPN).createEndpoint(EndpointKind.QUEUE, "q", TestVpn.queue(), TestVpn.filters("t"));
         for (String text : List.of("one", "two", "three")) {
-            node.api
+            node.broker
                     .vpn(VPN)
                     .commit(WorkUnit.publishing(TestVpn.message("t", text)))
                     .orThrow();
@@ -73,7 +73,7 @@ class DamagedVpnTest {
         node.vpn.commit(WorkUnit.publishing(TestVpn.message("t", "other VPN"))).orThrow();
         node.broker.deleteVpn(VPN, -1);
         node.broker.createVpn(VpnName.of(VPN), VpnSettings.DEFAULTS);
-        assertThat(node.api.administration(VPN).endpoint(EndpointKind.QUEUE, "q"))
+        assertThat(node.broker.administration(VPN).endpoint(EndpointKind.QUEUE, "q"))
                 .isEmpty();
     }
 
@@ -81,16 +81,16 @@ class DamagedVpnTest {
     void theVpnStartsAfterARepair() throws SQLException {
         restartAfter(FLIP);
 
-        assertThat(node.api.administration(VPN).repairLog(false).lostMsgs()).isEqualTo(1);
+        assertThat(node.broker.administration(VPN).repairLog(false).lostMsgs()).isEqualTo(1);
 
         await().until(() -> EngineInternals.isReady(node.broker, VPN));
-        assertThat(node.api
+        assertThat(node.broker
                         .administration(VPN)
                         .messages(EndpointKind.QUEUE, "q")
                         .after(0, 10))
                 .extracting(MessageView::msgId)
                 .containsExactly(1L, 3L);
-        assertThat(node.api.administration(VPN).repairLog(false)).isEqualTo(LogDamage.NONE);
+        assertThat(node.broker.administration(VPN).repairLog(false)).isEqualTo(LogDamage.NONE);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.repair;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -163,15 +164,14 @@ class LogRepairTest {
     }
 
     private void replay() {
-        broker.administration.replays().start(EndpointKind.QUEUE, "q", ALL);
+        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, "q", ALL);
         awaitReplay(ReplayState.PENDING_COMPLETE);
     }
 
     private void awaitReplay(ReplayState state) {
         await().pollInterval(Duration.ofMillis(1))
-                .until(() -> broker.administration
-                                .replays()
-                                .status(EndpointKind.QUEUE, "q")
+                .until(() -> broker.replay()
+                                .status(MANAGEMENT, EndpointKind.QUEUE, "q")
                                 .state()
                         == state);
         broker.awaitCommitter();

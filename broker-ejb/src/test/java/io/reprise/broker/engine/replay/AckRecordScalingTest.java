@@ -1,13 +1,13 @@
 package io.reprise.broker.engine.replay;
 
 import static io.reprise.broker.engine.fixture.ScalingBroker.report;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.fixture.ScalingBroker;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ConsumedPeriod;
@@ -17,6 +17,7 @@ import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.RecoveryRequest;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.RestorePointRequest;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import java.sql.SQLException;
@@ -91,8 +92,7 @@ class AckRecordScalingTest {
                     .id();
 
             recoveries.redo(id, RecoveryOptions.DEFAULT);
-            DeliverySession session = broker.engine()
-                    .vpn
+            ConsumerSession session = broker.engine()
                     .bind(new BindRequest(EndpointKind.QUEUE, "q", "redo"))
                     .openSession();
             IntStream.range(0, 2_000)
@@ -129,9 +129,8 @@ class AckRecordScalingTest {
 
     private static double dryRunSeconds(ScalingBroker broker, ReplayRequest request) {
         return ScalingBroker.seconds(() -> assertThat(broker.engine()
-                        .administration
-                        .replays()
-                        .preview(EndpointKind.QUEUE, "q", request)
+                        .replay()
+                        .preview(MANAGEMENT, EndpointKind.QUEUE, "q", request)
                         .matchingMsgs())
                 .isEqualTo(ACKS));
     }

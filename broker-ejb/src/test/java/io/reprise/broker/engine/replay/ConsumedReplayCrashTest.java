@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.replay;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.configuration.EngineSettings;
@@ -13,17 +14,17 @@ import io.reprise.broker.engine.store.AckTable;
 import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.it.process.InteractiveProcess;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ConsumedPeriod;
 import io.reprise.broker.model.replay.ReplayRequest;
-import io.reprise.broker.model.replay.Replays;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.replay.RestorePoints;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.Replay;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -49,16 +50,16 @@ class ConsumedReplayCrashTest {
         }
 
         try (TestBroker successor = TestBroker.onDatabase(url, server.user(), server.password())) {
-            Replays replays = successor.administration.replays();
+            Replay replays = successor.replay();
             RestorePoints points = successor.broker.replay().restorePoints(Caller.management(Broker.DEFAULT_VPN));
             assertThat(points.get("moved").covered()).isTrue();
             assertThat(points.get("half").covered()).isFalse();
             points.delete("half");
-            replays.start(EndpointKind.QUEUE, "q", ALL);
-            assertThat(replays.preview(EndpointKind.QUEUE, "q", ReplayRequest.since("moved"))
+            replays.start(MANAGEMENT, EndpointKind.QUEUE, "q", ALL);
+            assertThat(replays.preview(MANAGEMENT, EndpointKind.QUEUE, "q", ReplayRequest.since("moved"))
                             .matchingMsgs())
                     .isEqualTo(10);
-            DeliverySession session = successor.consume("q");
+            ConsumerSession session = successor.consume("q");
             for (int n = 0; n < CHECKPOINTED + 10; n++) {
                 assertThat(TestVpn.text(TestVpn.next(session))).isEqualTo("m" + n);
             }
@@ -67,7 +68,7 @@ class ConsumedReplayCrashTest {
             points.delete("moved");
             assertThat(table.restorePoints()).isEmpty();
             table.deleteBefore(table.oldest(1).get(0).endOffset());
-            assertThat(replays.preview(EndpointKind.QUEUE, "q", ALL).matchingMsgs())
+            assertThat(replays.preview(MANAGEMENT, EndpointKind.QUEUE, "q", ALL).matchingMsgs())
                     .isEqualTo(10);
         }
     }
@@ -80,7 +81,7 @@ class ConsumedReplayCrashTest {
         TestBroker broker = TestBroker.onDatabase(args[0], args[1], args[2], settings);
         ReplayLogs.enable(broker.administration);
         broker.createQueue("q", TestVpn.queue());
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Checkpointer checkpointer =
                 new Checkpointer(broker.core(), new AtomicLong(), new HistoryWriter(broker.core(), 1));
         for (int n = 0; n < CHECKPOINTED + 10; n++) {
@@ -103,19 +104,19 @@ class ConsumedReplayCrashTest {
 
     private static void startAHalfDoneReplayOver(TestBroker broker) {
         broker.createQueue("r", TestVpn.queue());
-        DeliverySession session = broker.consume("r");
+        ConsumerSession session = broker.consume("r");
         for (String text : List.of("a", "b")) {
             broker.vpn
                     .commit(WorkUnit.publishing(TestVpn.message(TopicName.QUEUE_PREFIX + "r", text)))
                     .orThrow();
             broker.vpn.commit(WorkUnit.acknowledging(TestVpn.next(session))).orThrow();
         }
-        broker.administration.replays().start(EndpointKind.QUEUE, "r", ReplayRequest.since("moved"));
+        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, "r", ReplayRequest.since("moved"));
         broker.vpn.commit(WorkUnit.acknowledging(TestVpn.next(session))).orThrow();
         broker.broker
                 .replay()
                 .restorePoints(Caller.management(Broker.DEFAULT_VPN))
                 .create(RestorePointRequest.named("half"));
-        broker.administration.replays().start(EndpointKind.QUEUE, "r", ReplayRequest.since("moved"));
+        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, "r", ReplayRequest.since("moved"));
     }
 }

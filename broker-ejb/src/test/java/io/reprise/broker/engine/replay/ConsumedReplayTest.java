@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.replay;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,8 +11,6 @@ import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -30,6 +29,8 @@ import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayState;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.testing.Seeds;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
@@ -256,7 +257,7 @@ class ConsumedReplayTest extends ReplayFixture {
     }
 
     private ReplayPreview preview(ReplayRequest request) {
-        return broker.administration.replays().preview(EndpointKind.QUEUE, "q", request);
+        return broker.replay().preview(MANAGEMENT, EndpointKind.QUEUE, "q", request);
     }
 
     private EndpointMessages messages(String queue) {
@@ -276,16 +277,16 @@ class ConsumedReplayTest extends ReplayFixture {
     /** Its flow stays bound, so the queue is made to share its messages with later ones. */
     private List<Delivery> receive(int count) {
         broker.change("q", EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE);
-        DeliverySession session = broker.vpn
-                .bind(new BindRequest(EndpointKind.QUEUE, "q", "test", "", Prefetch.NONE, RedeliveryOverride.NONE))
+        ConsumerSession session = broker.bind(
+                        new BindRequest(EndpointKind.QUEUE, "q", "test", "", Prefetch.NONE, RedeliveryOverride.NONE))
                 .openSession();
         return new ArrayList<>(
                 Stream.generate(() -> TestVpn.next(session)).limit(count).toList());
     }
 
     private void consume(int count) {
-        try (Flow flow = broker.bind("q")) {
-            DeliverySession session = flow.openSession();
+        try (ConsumerFlow flow = broker.bind("q")) {
+            ConsumerSession session = flow.openSession();
             WorkUnit unit = new WorkUnit();
             IntStream.range(0, count).forEach(n -> unit.acknowledge(TestVpn.next(session)));
             broker.vpn.commit(unit).orThrow();

@@ -1,12 +1,12 @@
 package io.reprise.broker.engine.replay;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.fixture.SteadyState;
 import io.reprise.broker.engine.log.Effect;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.AlarmView;
 import io.reprise.broker.model.management.ReplayLogSettings;
@@ -25,6 +25,7 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.search.MessageSearch;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import java.time.Duration;
@@ -272,9 +273,8 @@ class FullLogTest extends ReplayFixture {
     @Test
     void dryRunsPagesAndSearchesContinueAtTheOldestRemainingMessage() {
         sendAndReclaimAtTheNextRead();
-        assertThat(broker.administration
-                        .replays()
-                        .preview(EndpointKind.QUEUE, "q", BEGINNING)
+        assertThat(broker.replay()
+                        .preview(MANAGEMENT, EndpointKind.QUEUE, "q", BEGINNING)
                         .matchingMsgs())
                 .isEqualTo(4_400);
 
@@ -299,7 +299,7 @@ class FullLogTest extends ReplayFixture {
         AtomicInteger reads = new AtomicInteger();
         broker.script.onHeadRead(reads::incrementAndGet);
 
-        ReplayPreview preview = broker.administration.replays().preview(EndpointKind.QUEUE, "q", lastTen);
+        ReplayPreview preview = broker.replay().preview(MANAGEMENT, EndpointKind.QUEUE, "q", lastTen);
 
         assertThat(preview.matchingMsgs()).isEqualTo(10);
         assertThat(preview.discardedMsgs()).isEqualTo(4_590);
@@ -331,7 +331,7 @@ class FullLogTest extends ReplayFixture {
 
     private void consumeNew(int count) {
         week.send(count);
-        try (Flow flow = broker.bind("q")) {
+        try (ConsumerFlow flow = broker.bind("q")) {
             take(flow.openSession(), count);
         }
     }

@@ -1,16 +1,17 @@
 package io.reprise.broker.engine.replay;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.ReplayLogFixture;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,11 +104,11 @@ class L17LoadTest {
     }
 
     private int consume(AtomicBoolean published) {
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         int consumed = 0;
         while (true) {
             boolean publishingDone = published.get();
-            Delivery delivery = session.receive(TestVpn.NOW);
+            Delivery delivery = receive(session, TestVpn.NOW);
             if (delivery != null) {
                 broker.acknowledge(delivery);
                 consumed++;

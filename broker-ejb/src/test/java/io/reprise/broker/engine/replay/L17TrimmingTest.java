@@ -12,7 +12,6 @@ import io.reprise.broker.engine.log.Effect.Trimmed;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.message.Message;
@@ -23,6 +22,7 @@ import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.management.EventCode;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
@@ -186,7 +186,7 @@ class L17TrimmingTest {
     void publishWaitsForSpaceWhileAcknowledgementsProceed() {
         log().create(1);
         broker.createQueue("q", "t");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         publish(900_000).orThrow();
         Delivery delivery = next(session);
         broker.reserveLogSpace(900_000);

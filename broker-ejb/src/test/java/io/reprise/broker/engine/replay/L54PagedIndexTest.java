@@ -73,7 +73,7 @@ class L54PagedIndexTest extends ReplayFixture {
     @Test
     void lateJoinerGetsAllOfAFullLogBesideALiveSender() {
         broker.administration.deleteReplayLog(ReplayLogs.NAME, -1);
-        try (SteadyState week = new SteadyState(broker.vpn, broker.administration, broker.replay(), 1)) {
+        try (SteadyState week = new SteadyState(broker, broker.administration, 1)) {
             pageOut();
             assertThat(segments()).isPositive();
             long oldest = week.oldest();

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.replay;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.ReplayLogs;
@@ -9,13 +10,13 @@ import io.reprise.broker.engine.state.SyntheticLog;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.management.ReplayLogSettings;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.LoggedMessage;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.replay.RestorePointRequest;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
@@ -172,17 +173,17 @@ class LargeLogScalingTest {
                 administration().replayLog().before(Long.MAX_VALUE, 11).get(10);
         ReplayRequest request = ReplayRequest.from(new ReplayStart.AfterMessage(eleventh.id()));
         long sentBefore = sentBytes();
-        assertThat(administration()
-                        .replays()
-                        .preview(EndpointKind.QUEUE, "late", request)
+        assertThat(broker.engine()
+                        .replay()
+                        .preview(MANAGEMENT, EndpointKind.QUEUE, "late", request)
                         .matchingMsgs())
                 .isEqualTo(10);
-        administration().replays().start(EndpointKind.QUEUE, "late", request);
+        broker.engine().replay().start(MANAGEMENT, EndpointKind.QUEUE, "late", request);
         broker.drain("late", 10, 1);
         Awaitility.await()
-                .until(() -> administration()
-                                .replays()
-                                .status(EndpointKind.QUEUE, "late")
+                .until(() -> broker.engine()
+                                .replay()
+                                .status(MANAGEMENT, EndpointKind.QUEUE, "late")
                                 .state()
                         == ReplayState.COMPLETE);
         administration().removeSubscription(EndpointKind.QUEUE, "late", TopicFilter.of(SyntheticLog.TOPIC));
@@ -250,7 +251,7 @@ class LargeLogScalingTest {
                 .changeReplayLog(ReplayLogs.NAME, settings.with(ReplayLogAttributes.MAX_SPOOL_USAGE, megabytes), -1);
     }
 
-    private VpnAdministration administration() {
+    private AdministrationSpi administration() {
         return broker.engine().administration;
     }
 

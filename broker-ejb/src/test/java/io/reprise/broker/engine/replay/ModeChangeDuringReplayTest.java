@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.replay;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.model.endpoint.EndpointKind.TOPIC_ENDPOINT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -51,7 +52,7 @@ class ModeChangeDuringReplayTest extends ReplayFixture {
 
         subscribe(TOPIC, "region = 'north'");
 
-        assertThatThrownBy(() -> broker.administration.replays().cancel(TOPIC_ENDPOINT, "s"))
+        assertThatThrownBy(() -> broker.replay().cancel(MANAGEMENT, TOPIC_ENDPOINT, "s"))
                 .hasMessageContaining("no replay");
         assertThat(spooled()).isZero();
     }
@@ -59,9 +60,9 @@ class ModeChangeDuringReplayTest extends ReplayFixture {
     /** The clock stands still, so the rate allows no further copy. */
     private void replayUntilEmpty() {
         broker.backgroundTasks.holdRetries();
-        broker.administration
-                .replays()
+        broker.replay()
                 .start(
+                        MANAGEMENT,
                         TOPIC_ENDPOINT,
                         "s",
                         new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 1));
@@ -74,7 +75,7 @@ class ModeChangeDuringReplayTest extends ReplayFixture {
 
         assertThatThrownBy(() -> subscribe("prices")).hasMessageContaining("reprise.mode");
 
-        broker.administration.replays().cancel(TOPIC_ENDPOINT, "s");
+        broker.replay().cancel(MANAGEMENT, TOPIC_ENDPOINT, "s");
         assertThat(spooled()).isEqualTo(1);
     }
 

@@ -1,10 +1,10 @@
 package io.reprise.broker.engine.replay;
 
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.replay.ReplayState;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -127,14 +127,14 @@ final class ModelEndpoint {
     /** A delivery that a consumer has received. */
     static final class ModelDelivery {
         final Delivery delivery;
-        final DeliverySession session;
+        final ConsumerSession session;
         final Object flow;
         final ModelEndpoint endpoint;
         final Item item;
         /** Whether the message was removed without this consumer settling it. */
         boolean settled;
 
-        ModelDelivery(Delivery delivery, DeliverySession session, Object flow, ModelEndpoint endpoint, Item item) {
+        ModelDelivery(Delivery delivery, ConsumerSession session, Object flow, ModelEndpoint endpoint, Item item) {
             this.delivery = delivery;
             this.session = session;
             this.flow = flow;

@@ -11,11 +11,11 @@ import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.it.process.InteractiveProcess;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.LoggedMessage;
 import io.reprise.broker.model.replay.ReplayLog;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.testing.Seeds;
 import java.io.IOException;
 import java.time.Duration;
@@ -59,7 +59,7 @@ public class PagedIndexCrashTest {
                                     .filter(entry -> entry.firstMsgId() > 0)
                                     .count(),
                             left -> left == trimmed / SyntheticLog.WAITING_EVERY);
-            DeliverySession session = broker.consume("waiting");
+            ConsumerSession session = broker.consume("waiting");
             for (int waiting = 1; waiting <= COMMITS / SyntheticLog.WAITING_EVERY; waiting++) {
                 Delivery delivery = TestVpn.next(session);
                 assertThat(delivery.msgId()).isEqualTo((long) waiting * SyntheticLog.WAITING_EVERY);

@@ -7,11 +7,11 @@ import io.reprise.broker.model.definition.ImportOptions;
 import io.reprise.broker.model.definition.ImportPlan;
 import io.reprise.broker.model.definition.OnConflict;
 import io.reprise.broker.model.definition.PlannedChange;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ class PruneDuringReplayTest extends ReplayFixture {
     @Test
     void dryRunCountsEachMessageThatTheReplayHasAddedSetAsideOrPostponed() {
         broker.publish("t/1", "consumed");
-        try (Flow flow = broker.bind("q")) {
+        try (ConsumerFlow flow = broker.bind("q")) {
             take(flow.openSession(), 1);
         }
         List.of("one", "two", "three").forEach(text -> broker.publish("t/1", text));

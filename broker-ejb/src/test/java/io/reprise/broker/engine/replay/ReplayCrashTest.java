@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.replay;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.engine.vpn.ReplayingProcess.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,12 +11,12 @@ import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.engine.vpn.ReplayingProcess;
 import io.reprise.broker.engine.vpn.ReplayingProcess.Step;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.replay.ReplayStatus;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.testing.Seeds;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -103,7 +105,7 @@ class ReplayCrashTest {
                     .with(EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, (long) UNACKED);
             broker.createQueue(QUEUE, limitedSettings, "t/>");
             for (int i = 0; i < PUBLISHED_BEFORE; i++) {
-                ReplayingProcess.publish(broker.vpn, events);
+                ReplayingProcess.publish(broker, events);
             }
         }
     }
@@ -128,14 +130,14 @@ class ReplayCrashTest {
     private ReplayStatus drain(Path file) throws IOException {
         try (TestBroker broker = open();
                 FileOutputStream events = new FileOutputStream(file.toFile(), true);
-                DeliverySession session = broker.consume(QUEUE)) {
+                ConsumerSession session = broker.consume(QUEUE)) {
             ReplayStatus status = status(broker);
-            Delivery delivery = session.receive(Duration.ofSeconds(5));
+            Delivery delivery = receive(session, Duration.ofSeconds(5));
             while (delivery != null || status.state().isRunning()) {
                 if (delivery != null) {
-                    ReplayingProcess.consume(broker.core(), broker.vpn, delivery, events);
+                    ReplayingProcess.consume(broker.core(), broker, delivery, events);
                 }
-                delivery = session.receive(Duration.ofMillis(100));
+                delivery = receive(session, Duration.ofMillis(100));
                 status = status(broker);
             }
             assertThat(status.state()).isEqualTo(ReplayState.COMPLETE);
@@ -148,7 +150,7 @@ class ReplayCrashTest {
     }
 
     private static ReplayStatus status(TestBroker broker) {
-        return broker.administration.replays().status(EndpointKind.QUEUE, QUEUE);
+        return broker.replay().status(MANAGEMENT, EndpointKind.QUEUE, QUEUE);
     }
 
     /**

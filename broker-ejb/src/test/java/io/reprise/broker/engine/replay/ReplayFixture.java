@@ -1,18 +1,19 @@
 package io.reprise.broker.engine.replay;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.text;
 
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.replay.ReplayStatus;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,15 +37,15 @@ abstract class ReplayFixture {
     }
 
     ReplayRange start(ReplayRequest request) {
-        return broker.administration.replays().start(EndpointKind.QUEUE, "q", request);
+        return broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, "q", request);
     }
 
     void cancel() {
-        broker.administration.replays().cancel(EndpointKind.QUEUE, "q");
+        broker.replay().cancel(MANAGEMENT, EndpointKind.QUEUE, "q");
     }
 
     ReplayStatus status() {
-        return broker.administration.replays().status(EndpointKind.QUEUE, "q");
+        return broker.replay().status(MANAGEMENT, EndpointKind.QUEUE, "q");
     }
 
     void await(ReplayState state) {
@@ -55,7 +56,7 @@ abstract class ReplayFixture {
     }
 
     /** Receives and acknowledges {@code count} messages one at a time, and returns their texts. */
-    List<String> take(DeliverySession session, int count) {
+    List<String> take(ConsumerSession session, int count) {
         List<String> texts = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             Delivery delivery = next(session);
@@ -68,8 +69,8 @@ abstract class ReplayFixture {
     /** Consumes until the replay is complete and the queue is empty, and returns the texts. */
     List<String> drainReplay() {
         List<String> texts = new ArrayList<>();
-        try (Flow flow = broker.bind("q")) {
-            DeliverySession session = flow.openSession();
+        try (ConsumerFlow flow = broker.bind("q")) {
+            ConsumerSession session = flow.openSession();
             Awaitility.await().pollInterval(Duration.ofMillis(1)).until(() -> {
                 texts.addAll(broker.drain(session));
                 return status().state() == ReplayState.COMPLETE;

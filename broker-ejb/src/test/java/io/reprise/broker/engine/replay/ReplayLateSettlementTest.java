@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.replay;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.engine.vpn.TestVpn.NOW;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,12 +9,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -45,28 +48,28 @@ class ReplayLateSettlementTest {
 
     private static void startReplay(TestVpn broker) {
         broker.awaitCommitter();
-        broker.administration.replays().start(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
     }
 
     private static void replayAndCancel(TestVpn broker) {
         startReplay(broker);
-        broker.administration.replays().cancel(EndpointKind.QUEUE, "q");
+        broker.replay().cancel(MANAGEMENT, EndpointKind.QUEUE, "q");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void returningTheOldDeliveryDoesNotAffectTheNewOne(boolean marking) {
         TestVpn broker = broker(marking);
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery oldDelivery = next(session);
         replayAndCancel(broker);
         Delivery newDelivery = next(session);
         broker.awaitCommitter();
 
-        session.giveBack(oldDelivery);
+        session.apply(oldDelivery, DeliveryAction.RELEASE);
         broker.awaitCommitter();
 
-        assertThat(session.receive(NOW)).isNull();
+        assertThat(receive(session, NOW)).isNull();
         broker.acknowledge(newDelivery);
         assertThat(broker.spooled("q")).isZero();
     }
@@ -75,17 +78,17 @@ class ReplayLateSettlementTest {
     @ValueSource(booleans = {true, false})
     void failingTheOldDeliveryDoesNotAffectTheNewOne(boolean marking) {
         TestVpn broker = broker(marking);
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery oldDelivery = next(session);
         replayAndCancel(broker);
         Delivery newDelivery = next(session);
         broker.awaitCommitter();
 
-        session.release(oldDelivery);
+        session.apply(oldDelivery, DeliveryAction.FAIL);
         broker.awaitCommitter();
 
-        assertThat(session.receive(NOW)).isNull();
-        session.release(newDelivery);
+        assertThat(receive(session, NOW)).isNull();
+        session.apply(newDelivery, DeliveryAction.FAIL);
         assertThat(next(session).deliveryCount()).isEqualTo(newDelivery.deliveryCount() + 1);
     }
 
@@ -93,13 +96,13 @@ class ReplayLateSettlementTest {
     @ValueSource(booleans = {true, false})
     void failingTheOldDeliveryLastKeepsTheHigherStoredCount(boolean marking) {
         TestVpn broker = broker(marking);
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery oldDelivery = next(session);
         replayAndCancel(broker);
-        session.release(next(session));
+        session.apply(next(session), DeliveryAction.FAIL);
         broker.awaitCommitter();
 
-        session.release(oldDelivery);
+        session.apply(oldDelivery, DeliveryAction.FAIL);
         replayAndCancel(broker);
 
         assertThat(next(session).deliveryCount()).isEqualTo(3);
@@ -109,11 +112,11 @@ class ReplayLateSettlementTest {
     @ValueSource(booleans = {true, false})
     void failingTheOldDeliveryBeforeRedeliveryCountsAnAttempt(boolean marking) {
         TestVpn broker = broker(marking);
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery oldDelivery = next(session);
         replayAndCancel(broker);
 
-        session.release(oldDelivery);
+        session.apply(oldDelivery, DeliveryAction.FAIL);
         broker.awaitCommitter();
 
         Delivery newDelivery = next(session);
@@ -125,11 +128,11 @@ class ReplayLateSettlementTest {
     @ValueSource(booleans = {true, false})
     void returningTheOldDeliveryBeforeRedeliveryCountsNoAttempt(boolean marking) {
         TestVpn broker = broker(marking);
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery oldDelivery = next(session);
         replayAndCancel(broker);
 
-        session.giveBack(oldDelivery);
+        session.apply(oldDelivery, DeliveryAction.RELEASE);
         broker.awaitCommitter();
 
         assertThat(next(session).deliveryCount()).isEqualTo(1);
@@ -139,13 +142,13 @@ class ReplayLateSettlementTest {
     @ValueSource(booleans = {true, false})
     void returningTheOldDeliveryDuringTheReplayCountsNoAttempt(boolean marking) {
         TestVpn broker = broker(marking);
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery oldDelivery = next(session);
         startReplay(broker);
 
-        session.giveBack(oldDelivery);
+        session.apply(oldDelivery, DeliveryAction.RELEASE);
         broker.awaitCommitter();
-        broker.administration.replays().cancel(EndpointKind.QUEUE, "q");
+        broker.replay().cancel(MANAGEMENT, EndpointKind.QUEUE, "q");
 
         assertThat(next(session).deliveryCount()).isEqualTo(1);
     }
@@ -154,13 +157,13 @@ class ReplayLateSettlementTest {
     @ValueSource(booleans = {true, false})
     void deliveryTakenBeforeTheReplayIsNotPassedToTheApplication(boolean marking) {
         TestVpn broker = broker(marking);
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery oldDelivery = Objects.requireNonNull(session.take(NOW));
         replayAndCancel(broker);
         Delivery newDelivery = Objects.requireNonNull(session.take(NOW));
 
         assertThat(session.present(oldDelivery)).isFalse();
-        session.giveBack(oldDelivery);
+        session.apply(oldDelivery, DeliveryAction.RELEASE);
 
         assertThat(session.present(newDelivery)).isTrue();
         broker.acknowledge(newDelivery);
@@ -171,7 +174,7 @@ class ReplayLateSettlementTest {
     @ValueSource(booleans = {true, false})
     void acknowledgingTheOldDeliveryRemovesTheMessageOnce(boolean marking) {
         TestVpn broker = broker(marking);
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery oldDelivery = next(session);
         replayAndCancel(broker);
         Delivery newDelivery = next(session);
@@ -187,7 +190,7 @@ class ReplayLateSettlementTest {
     @ValueSource(booleans = {true, false})
     void rollingBackItsPreparedAcknowledgementLeavesTheMessageWithTheNewDelivery(boolean marking) {
         TestVpn broker = broker(marking);
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery oldDelivery = next(session);
         replayAndCancel(broker);
         Delivery newDelivery = next(session);
@@ -196,7 +199,7 @@ class ReplayLateSettlementTest {
         broker.vpn.prepare(branch, new WorkUnit().acknowledge(oldDelivery)).orThrow();
         broker.vpn.rollbackPrepared(branch).orThrow();
 
-        assertThat(session.receive(NOW)).isNull();
+        assertThat(receive(session, NOW)).isNull();
         broker.acknowledge(newDelivery);
         assertThat(broker.spooled("q")).isZero();
     }
@@ -205,7 +208,7 @@ class ReplayLateSettlementTest {
     @ValueSource(booleans = {true, false})
     void messageIsFlaggedAsRedeliveredAfterTheCancelledReplay(boolean marking) {
         TestVpn broker = broker(marking);
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         assertThat(next(session).deliveryCount()).isEqualTo(1);
 
         replayAndCancel(broker);

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.fixture.ReplayLogFixture;
 import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.RejectToSender;
 import io.reprise.broker.model.management.ReplayLogAttributes;
@@ -19,6 +18,8 @@ import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.List;
@@ -174,8 +175,8 @@ class ReplayLogIngressTest {
         log().create(1);
         broker.createQueue("q", queue().with(EndpointAttributes.MAX_REDELIVERY, 1L), "t");
         broker.publish("t", "poison").orThrow();
-        DeliverySession session = broker.consume("q");
-        session.release(next(session));
+        ConsumerSession session = broker.consume("q");
+        session.apply(next(session), DeliveryAction.FAIL);
         broker.awaitCommitter();
 
         assertThat(broker.spooled("#DEAD_MSG_QUEUE")).isEqualTo(1);

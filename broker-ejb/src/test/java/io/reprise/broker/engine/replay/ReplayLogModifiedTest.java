@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.ReplayLogFixture;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.replay.ReplayFailure;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,7 +40,7 @@ class ReplayLogModifiedTest extends ReplayFixture {
         start(ReplayRequest.from(new ReplayStart.Beginning()));
     }
 
-    private List<Integer> takeNumbers(DeliverySession session, int count) {
+    private List<Integer> takeNumbers(ConsumerSession session, int count) {
         return take(session, count).stream()
                 .map(text -> Integer.parseInt(text.substring(0, text.indexOf('x'))))
                 .toList();
@@ -52,7 +52,7 @@ class ReplayLogModifiedTest extends ReplayFixture {
 
     @Test
     void deletingTheLogFailsTheReplayAndRestoresTheBacklog() {
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         start();
         Delivery first = next(session);
 
@@ -67,7 +67,7 @@ class ReplayLogModifiedTest extends ReplayFixture {
 
     @Test
     void quotaThatTrimsUnreadMessagesFailsTheReplay() {
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         start();
         Delivery first = next(session);
 
@@ -81,7 +81,7 @@ class ReplayLogModifiedTest extends ReplayFixture {
 
     @Test
     void trimmingBehindTheCursorDoesNotAffectTheReplay() {
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         start();
         assertThat(takeNumbers(session, 10)).isEqualTo(numbers(1, 10));
 
@@ -96,7 +96,7 @@ class ReplayLogModifiedTest extends ReplayFixture {
 
     @Test
     void changesThatTrimNothingDoNotAffectTheReplay() {
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         start();
         assertThat(takeNumbers(session, 1)).isEqualTo(numbers(1, 1));
 
@@ -110,7 +110,7 @@ class ReplayLogModifiedTest extends ReplayFixture {
 
     @Test
     void failedReplayStaysFailedAfterARestart() {
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         start();
         next(session);
         broker.administration.deleteReplayLog(ReplayLogFixture.NAME, -1);

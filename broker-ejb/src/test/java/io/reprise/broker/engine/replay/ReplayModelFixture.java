@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.replay;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.VpnCore;
@@ -12,8 +13,6 @@ import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.store.AppendResult;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -26,6 +25,8 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayFailure;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.replay.ReplayStatus;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -80,8 +81,8 @@ abstract class ReplayModelFixture implements AutoCloseable {
     /** A consumer with one flow and one session. */
     final class Consumer {
         final ModelEndpoint endpoint;
-        Flow flow;
-        DeliverySession session;
+        ConsumerFlow flow;
+        ConsumerSession session;
 
         Consumer(ModelEndpoint endpoint) {
             this.endpoint = endpoint;
@@ -89,7 +90,7 @@ abstract class ReplayModelFixture implements AutoCloseable {
         }
 
         void bind() {
-            flow = broker.vpn.bind(new BindRequest(endpoint.kind, endpoint.name, "c"));
+            flow = broker.bind(new BindRequest(endpoint.kind, endpoint.name, "c"));
             session = flow.openSession();
         }
 
@@ -361,7 +362,7 @@ abstract class ReplayModelFixture implements AutoCloseable {
         assertThat(observed.postponed()).as("held back").isEqualTo(endpoint.postponed.keySet());
         assertThat(observed.liveBytes()).as("bytes").isEqualTo(bytes(endpoint.live));
         assertThat(observed.heldBytes()).as("bytes held back").isEqualTo(bytes(endpoint.postponed));
-        ReplayStatus status = broker.administration.replays().status(endpoint.kind, endpoint.name);
+        ReplayStatus status = broker.replay().status(MANAGEMENT, endpoint.kind, endpoint.name);
         assertThat(status.state()).as("state").isEqualTo(endpoint.state);
         assertThat(List.of(status.startCount(), status.successCount(), status.failureCount()))
                 .as("counts")

@@ -1,10 +1,12 @@
 package io.reprise.broker.engine.replay;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.engine.vpn.TestVpn.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.deliver.BacklogRefs;
+import io.reprise.broker.engine.fixture.Consumers;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.replay.ModelEndpoint.Item;
@@ -20,6 +22,7 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicName;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -144,7 +147,7 @@ final class ReplayModelRun extends ReplayModelFixture {
         ModelEndpoint endpoint = consumer.endpoint;
         boolean mayReceive = consumer.mayReceive();
         List<Item> before = endpoint.deliverable(now());
-        Delivery delivery = consumer.session.receive(NOW);
+        Delivery delivery = Consumers.receive(consumer.session, NOW);
         observe();
         if (delivery == null) {
             assertThat(mayReceive && !before.isEmpty())
@@ -233,7 +236,7 @@ final class ReplayModelRun extends ReplayModelFixture {
     private void failRandomDelivery() {
         for (ModelDelivery inFlight : takeRandomDeliveries(1)) {
             trace("failing " + inFlight);
-            inFlight.session.release(inFlight.delivery);
+            inFlight.session.apply(inFlight.delivery, DeliveryAction.FAIL);
             broker.awaitIdle();
             recordFailure(inFlight);
         }
@@ -254,7 +257,7 @@ final class ReplayModelRun extends ReplayModelFixture {
     private void releaseRandomDelivery() {
         for (ModelDelivery inFlight : takeRandomDeliveries(1)) {
             trace("giving back " + inFlight);
-            inFlight.session.giveBack(inFlight.delivery);
+            inFlight.session.apply(inFlight.delivery, DeliveryAction.RELEASE);
             broker.awaitIdle();
             if (settlementHasEffect(inFlight) && inFlight.isCurrent()) {
                 inFlight.item.presentedAttempt = 0;
@@ -396,7 +399,7 @@ final class ReplayModelRun extends ReplayModelFixture {
     private void start(ModelEndpoint endpoint, ReplayRequest request, long fromMsgId, long throughMsgId) {
         trace("to start " + request + " on " + endpoint);
         runWithFault(random.nextInt(3), () -> {
-            broker.administration.replays().start(endpoint.kind, endpoint.name, request);
+            broker.replay().start(MANAGEMENT, endpoint.kind, endpoint.name, request);
             return storedOutcome();
         });
         awaitRecovery();
@@ -420,7 +423,7 @@ final class ReplayModelRun extends ReplayModelFixture {
                         ? new ReplayStart.AfterMessage(id(1_000_000))
                         : new ReplayStart.FromTime(Instant.ofEpochMilli(createdMillis - 1)));
         trace("refused on " + endpoint.name);
-        assertThatThrownBy(() -> broker.administration.replays().start(endpoint.kind, endpoint.name, request))
+        assertThatThrownBy(() -> broker.replay().start(MANAGEMENT, endpoint.kind, endpoint.name, request))
                 .isInstanceOf(BrokerException.class);
     }
 
@@ -434,7 +437,7 @@ final class ReplayModelRun extends ReplayModelFixture {
         }
         trace("to cancel " + endpoint);
         runWithFault(0, () -> {
-            broker.administration.replays().cancel(endpoint.kind, endpoint.name);
+            broker.replay().cancel(MANAGEMENT, endpoint.kind, endpoint.name);
             return storedOutcome();
         });
         awaitRecovery();
@@ -487,7 +490,7 @@ final class ReplayModelRun extends ReplayModelFixture {
         fault = InjectedFault.NORMAL;
         if (random.nextBoolean()) {
             deliveries.stream().filter(ModelDelivery::isCurrent).toList().forEach(inFlight -> {
-                inFlight.session.giveBack(inFlight.delivery);
+                inFlight.session.apply(inFlight.delivery, DeliveryAction.RELEASE);
                 inFlight.item.presentedAttempt = 0;
                 inFlight.item.claim = null;
             });

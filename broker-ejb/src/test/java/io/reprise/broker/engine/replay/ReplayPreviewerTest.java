@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.replay;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.ReplayLogs;
@@ -35,9 +36,8 @@ class ReplayPreviewerTest {
                 }
             });
 
-            ReplayPreview preview = broker.administration
-                    .replays()
-                    .preview(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+            ReplayPreview preview = broker.replay()
+                    .preview(MANAGEMENT, EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
 
             assertThat(log.status().trimmedMsgs()).isPositive();
             assertThat(preview.matchingMsgs())

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.replay;
 
+import static io.reprise.broker.engine.fixture.Consumers.receiveNow;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
 import static io.reprise.broker.engine.vpn.TestVpn.text;
@@ -9,7 +11,6 @@ import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -31,6 +32,8 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.replay.ReplayStatus;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,7 +72,7 @@ class ReplayProgressTest {
     @ValueSource(strings = {"n = 10 OR n >= 2499", "JMSCorrelationID IN ('10', '2499', '2500')"})
     void messagesThatMatchNoSelectorDoNotStallTheReplayAndStayQueued(String selector) {
         log(2_500, ReplayProgressTest::numbered);
-        DeliverySession selective = consume(selector);
+        ConsumerSession selective = consume(selector);
 
         start(0);
         broker.publish(numbered(2_500).build()).orThrow();
@@ -82,7 +85,7 @@ class ReplayProgressTest {
     @Test
     void aLaterSelectorConsumerGetsItsMatchWhileAnotherConsumerIsIdle() {
         log(1_100, ReplayProgressTest::numbered);
-        DeliverySession idle = consume("");
+        ConsumerSession idle = consume("");
         start(0);
         broker.awaitIdle();
 
@@ -94,7 +97,7 @@ class ReplayProgressTest {
     void unmatchedMessagesOfAHigherPriorityDoNotStallTheReplay() {
         broker.change("q", EndpointAttributes.RESPECT_MSG_PRIORITY_ENABLED, true);
         log(30, n -> numbered(n).priority(n < 28 ? 9 : 0));
-        DeliverySession session = consume("JMSPriority = 0");
+        ConsumerSession session = consume("JMSPriority = 0");
 
         start(0);
 
@@ -105,7 +108,7 @@ class ReplayProgressTest {
     void messagesInBackoffDoNotStallTheReplay() {
         broker.change("q", EndpointAttributes.REDELIVERY_DELAY_ENABLED, true);
 
-        assertAllArriveWithoutAcknowledgement((session, delivery) -> session.release(delivery));
+        assertAllArriveWithoutAcknowledgement((session, delivery) -> session.apply(delivery, DeliveryAction.FAIL));
     }
 
     @Test
@@ -114,7 +117,7 @@ class ReplayProgressTest {
         broker.change("q", EndpointAttributes.DEAD_MSG_QUEUE, "dead");
         broker.change("q", EndpointAttributes.MAX_REDELIVERY, 1L);
 
-        assertAllArriveWithoutAcknowledgement((session, delivery) -> session.release(delivery));
+        assertAllArriveWithoutAcknowledgement((session, delivery) -> session.apply(delivery, DeliveryAction.FAIL));
     }
 
     @Test
@@ -126,9 +129,9 @@ class ReplayProgressTest {
                 .orThrow());
     }
 
-    private void assertAllArriveWithoutAcknowledgement(BiConsumer<DeliverySession, Delivery> deliveryAction) {
+    private void assertAllArriveWithoutAcknowledgement(BiConsumer<ConsumerSession, Delivery> deliveryAction) {
         log(12, n -> numbered(n).dmqEligible(true));
-        DeliverySession session = consume("");
+        ConsumerSession session = consume("");
         start(0);
         broker.publish(numbered(12).dmqEligible(true).build()).orThrow();
 
@@ -143,14 +146,14 @@ class ReplayProgressTest {
     void aConsumerThatAcknowledgesOnlyFullBatchesGetsItsWholeWindow() {
         broker.change("q", EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 5_001L);
         log(5_003, ReplayProgressTest::numbered);
-        DeliverySession session = consume("");
+        ConsumerSession session = consume("");
 
         start(0);
 
         WorkUnit batch = new WorkUnit();
         IntStream.range(0, 5_001).forEach(n -> batch.acknowledge(next(session)));
         broker.awaitIdle();
-        assertThat(session.receiveNow()).isNull();
+        assertThat(receiveNow(session)).isNull();
         broker.vpn.commit(batch).orThrow();
         assertThat(take(session, 2)).containsExactly(5_001, 5_002);
     }
@@ -160,7 +163,7 @@ class ReplayProgressTest {
     void delayedCopiesWaitForTheirDeliveryTimeAndLaterOnesOvertakeThem(boolean restart) {
         long dueMillis = broker.clock.millis() + HOUR.toMillis();
         log(8, n -> numbered(n).deliveryTimeMillis(n < 6 ? dueMillis : 0));
-        DeliverySession session = consume("");
+        ConsumerSession session = consume("");
         start(0);
         broker.publish(numbered(8).build()).orThrow();
         assertThat(take(session, 3)).containsExactly(6, 7, 8);
@@ -183,11 +186,11 @@ class ReplayProgressTest {
         broker.publish(numbered(0)
                 .deliveryTimeMillis(broker.clock.millis() + HOUR.toMillis())
                 .build());
-        DeliverySession session = consume("");
+        ConsumerSession session = consume("");
         start(0);
         assertThat(drain(session)).isEmpty();
 
-        broker.administration.replays().cancel(EndpointKind.QUEUE, "q");
+        broker.replay().cancel(MANAGEMENT, EndpointKind.QUEUE, "q");
 
         assertThat(drain(session)).isEmpty();
         broker.clock.advance(HOUR);
@@ -204,10 +207,10 @@ class ReplayProgressTest {
                 .firstMsgId();
         ReplicationGroupMsgId id = new ReplicationGroupMsgId(broker.originBits(), msgId);
 
-        broker.administration.replays().copy(id, EndpointKind.QUEUE, "other");
+        broker.replay().copy(MANAGEMENT, id, EndpointKind.QUEUE, "other");
         broker = broker.restarted();
 
-        DeliverySession session = broker.consume("other");
+        ConsumerSession session = broker.consume("other");
         assertThat(drain(session)).isEmpty();
         broker.clock.advance(HOUR);
         assertThat(drain(session)).containsExactly(0);
@@ -218,7 +221,7 @@ class ReplayProgressTest {
     void rateLimitAllowsNoBurstAfterAPause(String pause) {
         broker.change("q", EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 10_000L);
         log(600, ReplayProgressTest::numbered);
-        DeliverySession session = consume(pause.equals("selector") ? "n >= 0" : "");
+        ConsumerSession session = consume(pause.equals("selector") ? "n >= 0" : "");
         start(20);
         assertThat(receiveFor(session, 2)).isBetween(40, 41);
 
@@ -241,7 +244,7 @@ class ReplayProgressTest {
     void aQueueFullOfUnmatchedReplayedMessagesRaisesAnAlarmUntilThereIsRoom() {
         log(6, n -> numbered(n).bytes(new byte[300_000]));
         broker.change("q", EndpointAttributes.MAX_SPOOL_USAGE, 1L);
-        DeliverySession session = consume("n = 5");
+        ConsumerSession session = consume("n = 5");
         start(0);
         assertThat(drain(session)).isEmpty();
         assertThat(stallsAfter(Duration.ofSeconds(9))).isEmpty();
@@ -285,7 +288,7 @@ class ReplayProgressTest {
         broker.publish("other", "x".repeat(2_500_000)).orThrow();
         advanceClock(Duration.ofSeconds(1));
 
-        assertThat(broker.administration.replays().status(EndpointKind.QUEUE, "q"))
+        assertThat(broker.replay().status(MANAGEMENT, EndpointKind.QUEUE, "q"))
                 .returns(ReplayState.FAILED, ReplayStatus::state)
                 .returns(ReplayFailure.MESSAGE_UNAVAILABLE, ReplayStatus::lastFailure);
     }
@@ -314,9 +317,9 @@ class ReplayProgressTest {
         broker.administration.messages(EndpointKind.QUEUE, "q").delete("n < 2");
         discardOldAboveThreeMessages();
 
-        broker.administration
-                .replays()
+        broker.replay()
                 .start(
+                        MANAGEMENT,
                         EndpointKind.QUEUE,
                         "q",
                         new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 0, "n < 2", true));
@@ -342,7 +345,7 @@ class ReplayProgressTest {
         discardOldAboveThreeMessages();
         start(0);
         log(3, n -> third(4 + n));
-        DeliverySession session = consume("");
+        ConsumerSession session = consume("");
 
         assertThat(take(session, 1)).containsExactly(0);
         advanceClock(Duration.ofSeconds(1));
@@ -402,7 +405,7 @@ class ReplayProgressTest {
                 .asString()
                 .contains("no active consumer");
 
-        broker.administration.replays().cancel(EndpointKind.QUEUE, "q");
+        broker.replay().cancel(MANAGEMENT, EndpointKind.QUEUE, "q");
         assertThat(stallsAfter(Duration.ZERO)).isEmpty();
     }
 
@@ -410,7 +413,7 @@ class ReplayProgressTest {
     void aSlowConsumerRaisesNoAlarmButOneThatStopsDoes() {
         broker.change("q", EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 10L);
         log(30, ReplayProgressTest::numbered);
-        DeliverySession session = consume("");
+        ConsumerSession session = consume("");
         start(0);
 
         for (int i = 0; i < 3; i++) {
@@ -440,27 +443,26 @@ class ReplayProgressTest {
         }
     }
 
-    private DeliverySession consume(String selector) {
-        return broker.vpn
-                .bind(new BindRequest(
+    private ConsumerSession consume(String selector) {
+        return broker.bind(new BindRequest(
                         EndpointKind.QUEUE, "q", "test", selector, Prefetch.INHERIT, RedeliveryOverride.NONE))
                 .openSession();
     }
 
     private void start(int ratePerSecond) {
-        broker.administration
-                .replays()
+        broker.replay()
                 .start(
+                        MANAGEMENT,
                         EndpointKind.QUEUE,
                         "q",
                         new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), ratePerSecond));
     }
 
     private ReplayState state() {
-        return broker.administration.replays().status(EndpointKind.QUEUE, "q").state();
+        return broker.replay().status(MANAGEMENT, EndpointKind.QUEUE, "q").state();
     }
 
-    private List<Integer> take(DeliverySession session, int count) {
+    private List<Integer> take(ConsumerSession session, int count) {
         List<Integer> numbers = new ArrayList<>();
         while (numbers.size() < count) {
             Delivery delivery = next(session);
@@ -471,7 +473,7 @@ class ReplayProgressTest {
     }
 
     /** Acknowledges everything that arrives while the clock stands still. */
-    private List<Integer> drain(DeliverySession session) {
+    private List<Integer> drain(ConsumerSession session) {
         List<Integer> numbers = new ArrayList<>();
         int emptyPolls = 0;
         while (emptyPolls < 2) {
@@ -484,7 +486,7 @@ class ReplayProgressTest {
         return numbers;
     }
 
-    private int receiveFor(DeliverySession session, int seconds) {
+    private int receiveFor(ConsumerSession session, int seconds) {
         int received = drain(session).size();
         for (int step = 0; step < seconds * 10; step++) {
             broker.clock.advance(Duration.ofMillis(100));

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.replay;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +10,6 @@ import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -19,6 +20,8 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,7 +124,7 @@ class ReplayRaceTest {
     private final class Consumer {
         private final Target target;
         private final Random random;
-        private final DeliverySession session;
+        private final ConsumerSession session;
         private final List<Delivery> unsettled = new ArrayList<>();
 
         Consumer(Target target, long seed) {
@@ -133,7 +136,7 @@ class ReplayRaceTest {
         Boolean run() {
             boolean done = false;
             while (!done) {
-                Delivery delivery = session.receive(POLL_TIMEOUT);
+                Delivery delivery = receive(session, POLL_TIMEOUT);
                 if (delivery != null) {
                     take(delivery);
                 }
@@ -161,7 +164,7 @@ class ReplayRaceTest {
             Key key = key(delivery);
             if (random.nextInt(8) == 0) {
                 count(target.failures, key).incrementAndGet();
-                session.release(delivery);
+                session.apply(delivery, DeliveryAction.FAIL);
             } else {
                 broker.acknowledge(delivery);
                 count(target.acknowledged, key).incrementAndGet();
@@ -216,12 +219,12 @@ class ReplayRaceTest {
     }
 
     private void start(Target target, ReplayStart from) {
-        broker.administration.replays().start(EndpointKind.QUEUE, target.name, ReplayRequest.from(from));
+        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, target.name, ReplayRequest.from(from));
     }
 
     private void cancel(Target target) {
         try {
-            broker.administration.replays().cancel(EndpointKind.QUEUE, target.name);
+            broker.replay().cancel(MANAGEMENT, EndpointKind.QUEUE, target.name);
         } catch (BrokerException notRunning) {
             assertThat(notRunning.code()).isEqualTo(ErrorCode.REPLAY_NOT_RUNNING);
         }

@@ -27,7 +27,7 @@ class ReplayReadFailureTest {
     private static final ReplayRequest WHOLE_LOG = ReplayRequest.from(new ReplayStart.Beginning());
 
     private final InMemoryBroker broker = InMemoryBroker.start();
-    private final Replay replay = broker.api().replay();
+    private final Replay replay = broker.broker().replay();
     private ReplicationGroupMsgId logged;
 
     @BeforeEach

@@ -1,21 +1,22 @@
 package io.reprise.broker.engine.replay;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.ReplayLogs;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointMessages;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.replay.ReplayStatus;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.Map;
@@ -37,13 +38,13 @@ class ReplayResultTest {
         return broker.administration.messages(EndpointKind.QUEUE, queue);
     }
 
-    private static ReplayStatus status(VpnAdministration vpn) {
-        return vpn.replays().status(EndpointKind.QUEUE, "q");
+    private static ReplayStatus status(TestClient client) {
+        return client.replay().status(MANAGEMENT, EndpointKind.QUEUE, "q");
     }
 
-    private static void replay(VpnAdministration vpn) {
-        vpn.replays().start(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
-        await().until(() -> status(vpn).state() == ReplayState.PENDING_COMPLETE);
+    private static void replay(TestClient client) {
+        client.replay().start(MANAGEMENT, EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+        await().until(() -> status(client).state() == ReplayState.PENDING_COMPLETE);
     }
 
     @ParameterizedTest
@@ -62,7 +63,7 @@ class ReplayResultTest {
         messages("q").deadLetter("n = 1");
         messages("other").deadLetter("n = 2");
 
-        replay(broker.administration);
+        replay(broker);
         messages("q").deadLetter("n <= 2");
         messages("q").delete("n = 3");
         broker.acknowledge(TestVpn.next(broker.consume("q")));
@@ -71,12 +72,12 @@ class ReplayResultTest {
         }
         broker = broker.restarted();
 
-        assertThat(status(broker.administration))
+        assertThat(status(broker))
                 .extracting(ReplayStatus::deadLetteredMsgs, ReplayStatus::discardedMsgs)
                 .containsExactly(2L, 1L);
         assertThat(messages("#DEAD_MSG_QUEUE").deadLetterTwins()).isEqualTo(Map.of(5L, 7L, 7L, 5L));
-        replay(broker.administration);
-        assertThat(status(broker.administration).deadLetteredMsgs()).isZero();
+        replay(broker);
+        assertThat(status(broker).deadLetteredMsgs()).isZero();
     }
 
     @Test
@@ -84,18 +85,18 @@ class ReplayResultTest {
         try (InMemoryCluster cluster = InMemoryCluster.start(2)) {
             BrokerSpi other =
                     cluster.node(cluster.node(0).owns("default") ? 1 : 0).broker();
-            VpnAdministration vpn = new BrokerAdapter(other).administration("default");
+            AdministrationSpi vpn = other.administration("default");
             ReplayLogs.enable(vpn);
             vpn.createEndpoint(EndpointKind.QUEUE, "q", TestVpn.queue(), TestVpn.filters("t"));
             other.vpn("default")
                     .commit(WorkUnit.publishing(TestVpn.message("t", "m")))
                     .orThrow();
-            replay(vpn);
+            replay(TestClient.of(other));
             await().until(() -> vpn.messages(EndpointKind.QUEUE, "q").deadLetter("") == 1);
-            replay(vpn);
+            replay(TestClient.of(other));
             await().until(() -> vpn.messages(EndpointKind.QUEUE, "q").deadLetter("") == 1);
 
-            await().until(() -> status(vpn).deadLetteredMsgs() == 1);
+            await().until(() -> status(TestClient.of(other)).deadLetteredMsgs() == 1);
             assertThat(vpn.messages(EndpointKind.QUEUE, "#DEAD_MSG_QUEUE").deadLetterTwins())
                     .hasSize(2);
         }

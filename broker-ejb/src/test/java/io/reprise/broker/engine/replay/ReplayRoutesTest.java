@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.replay;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,7 +8,6 @@ import io.reprise.broker.engine.fixture.RetiredFormats;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.format.FormatLevel;
@@ -18,6 +18,7 @@ import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.declaration.Declarations;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
@@ -51,9 +52,8 @@ class ReplayRoutesTest extends ReplayFixture {
     @EnumSource
     void aChangeDuringTheReplayLosesNothingAlsoAfterATakeover(Change kind) {
         Runnable change = fillQueueBefore(kind);
-        assertThat(broker.administration
-                        .replays()
-                        .preview(EndpointKind.QUEUE, "q", ALL)
+        assertThat(broker.replay()
+                        .preview(MANAGEMENT, EndpointKind.QUEUE, "q", ALL)
                         .discardedMsgs())
                 .isZero();
         start(ALL);
@@ -194,7 +194,7 @@ class ReplayRoutesTest extends ReplayFixture {
     }
 
     private void startAsClient() {
-        try (Flow flow =
+        try (ConsumerFlow flow =
                 broker.connect(ClientIdentity.DEFAULT).bind(new BindRequest(EndpointKind.QUEUE, "q", "test"))) {
             flow.startReplay("first", ALL);
         }

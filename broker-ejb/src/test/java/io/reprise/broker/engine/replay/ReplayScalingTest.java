@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.replay;
 
 import static io.reprise.broker.engine.fixture.ScalingBroker.report;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.configuration.EngineSettings;
@@ -12,8 +13,6 @@ import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
@@ -23,6 +22,8 @@ import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.search.MessageSearch;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.testing.Seeds;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
@@ -135,9 +136,9 @@ final class ReplayScalingTest {
         }
 
         private void replay(String queue, int expected, Runnable halfway) {
-            broker.administration.replays().start(EndpointKind.QUEUE, queue, WHOLE_LOG);
-            try (Flow flow = broker.vpn.bind(new BindRequest(EndpointKind.QUEUE, queue, "scaling"))) {
-                DeliverySession session = flow.openSession();
+            broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, queue, WHOLE_LOG);
+            try (ConsumerFlow flow = broker.bind(new BindRequest(EndpointKind.QUEUE, queue, "scaling"))) {
+                ConsumerSession session = flow.openSession();
                 WorkUnit acks = new WorkUnit();
                 for (int received = 1; received <= expected; received++) {
                     acks.acknowledge(TestVpn.next(session));
@@ -153,7 +154,7 @@ final class ReplayScalingTest {
         }
 
         private void dryRun() {
-            ReplayPreview preview = broker.administration.replays().preview(EndpointKind.QUEUE, "rare", WHOLE_LOG);
+            ReplayPreview preview = broker.replay().preview(MANAGEMENT, EndpointKind.QUEUE, "rare", WHOLE_LOG);
             assertThat(preview.matchingMsgs()).isEqualTo(messages / MESSAGES_PER_RARE_ONE);
         }
 

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.replay;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.engine.vpn.TestVpn.NOW;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
@@ -9,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
@@ -25,6 +26,7 @@ import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,11 +59,11 @@ class ReplayScopeTest extends ReplayFixture {
     }
 
     private void start(String queue, ReplayRequest request) {
-        broker.administration.replays().start(EndpointKind.QUEUE, queue, request);
+        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, queue, request);
     }
 
     private ReplayPreview preview(ReplayRequest request) {
-        return broker.administration.replays().preview(EndpointKind.QUEUE, "q", request);
+        return broker.replay().preview(MANAGEMENT, EndpointKind.QUEUE, "q", request);
     }
 
     @Test
@@ -104,7 +106,7 @@ class ReplayScopeTest extends ReplayFixture {
     void deliversTheSelectedMessagesThenTheBacklogThenNewOnes(boolean restart) {
         broker.change("q", EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 1L);
         publish("a1", "b2", "a3", "a4", "a5", "b6");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         take(session, 4);
 
         start(request("customer = 'a'", true));
@@ -156,7 +158,7 @@ class ReplayScopeTest extends ReplayFixture {
     }
 
     private @Nullable StoredMessage browse(String selector) {
-        return broker.vpn.browse(EndpointKind.QUEUE, "q", selector).next();
+        return broker.browse(EndpointKind.QUEUE, "q", selector).next();
     }
 
     /** There are more copies than a replay adds without a consumer, and than two pages of a sweep. */
@@ -180,7 +182,7 @@ class ReplayScopeTest extends ReplayFixture {
         if (cancel) {
             cancel();
         } else {
-            DeliverySession session = broker.consume("q");
+            ConsumerSession session = broker.consume("q");
             IntStream.range(0, copies).forEach(n -> next(session));
             await(ReplayState.PENDING_COMPLETE);
         }
@@ -212,7 +214,7 @@ class ReplayScopeTest extends ReplayFixture {
                 queue().with(EndpointAttributes.PARTITION_COUNT, 2L)
                         .with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE),
                 "t/>");
-        List<DeliverySession> sessions = List.of(broker.consume("p"), broker.consume("p"));
+        List<ConsumerSession> sessions = List.of(broker.consume("p"), broker.consume("p"));
 
         start("p", request("", false));
         publish("a3", "b3", "c3", "d3");
@@ -223,7 +225,7 @@ class ReplayScopeTest extends ReplayFixture {
                 .pollInterval(Duration.ofMillis(1))
                 .until(() -> {
                     for (int i = 0; i < sessions.size(); i++) {
-                        Delivery delivery = sessions.get(i).receive(NOW);
+                        Delivery delivery = receive(sessions.get(i), NOW);
                         if (delivery != null) {
                             received.get(i).add(text(delivery));
                             broker.acknowledge(delivery);

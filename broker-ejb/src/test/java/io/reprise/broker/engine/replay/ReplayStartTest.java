@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.Faults;
 import io.reprise.broker.engine.fixture.ReplayLogs;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ReplayEnd;
@@ -15,6 +14,7 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.replay.RestorePointRequest;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import java.time.Instant;
@@ -63,8 +63,8 @@ class ReplayStartTest extends ReplayFixture {
 
     @Test
     void aStandbyConsumerMayOnlyRepeatAnAcceptedId() {
-        Flow active = broker.bind("q");
-        Flow standby = broker.bind("q");
+        ConsumerFlow active = broker.bind("q");
+        ConsumerFlow standby = broker.bind("q");
         assertThat(active.startReplay("id", WHOLE_LOG)).isPresent();
 
         assertThat(standby.startReplay("id", WHOLE_LOG)).isEmpty();

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.replay;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.engine.vpn.TestVpn.NOW;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.nextText;
@@ -12,8 +14,6 @@ import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -31,6 +31,9 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.replay.ReplayStatus;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
@@ -56,7 +59,7 @@ class ReplayTest extends ReplayFixture {
     @Test
     void deliversTheWholeLogInOrderThenNewMessages() {
         publish("1", "2", "3");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         assertThat(take(session, 2)).containsExactly("1", "2");
 
         ReplayRange range = start(ALL);
@@ -64,7 +67,7 @@ class ReplayTest extends ReplayFixture {
 
         assertThat(range.loggedMsgs()).isEqualTo(3);
         assertThat(take(session, 4)).containsExactly("1", "2", "3", "4");
-        assertThat(session.receive(NOW)).isNull();
+        assertThat(receive(session, NOW)).isNull();
         await(ReplayState.COMPLETE);
         publish("5");
         assertThat(take(session, 1)).containsExactly("5");
@@ -75,13 +78,13 @@ class ReplayTest extends ReplayFixture {
     void holdsBackLiveMessagesUntilTheRangeIsCopied() {
         broker.change("q", EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 2L);
         publish("1", "2", "3", "4", "5");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
 
         start(ALL);
         publish("6");
 
         List<Delivery> two = List.of(next(session), next(session));
-        assertThat(session.receive(NOW)).isNull();
+        assertThat(receive(session, NOW)).isNull();
         assertThat(status().state()).isEqualTo(ReplayState.ACTIVE);
         assertThat(status().heldBackMsgs()).isEqualTo(1);
         assertThat(status().setAsideMsgs()).isEqualTo(5);
@@ -96,9 +99,9 @@ class ReplayTest extends ReplayFixture {
     @Test
     void replayedMessageIsUnchangedAndHasDeliveryCountOne() {
         publish("1");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery first = next(session);
-        session.release(first);
+        session.apply(first, DeliveryAction.FAIL);
         Delivery second = next(session);
         assertThat(second.deliveryCount()).isEqualTo(2);
         broker.acknowledge(second);
@@ -110,7 +113,7 @@ class ReplayTest extends ReplayFixture {
         assertThat(replayed.replicationGroupMsgId()).isEqualTo(first.replicationGroupMsgId());
         assertThat(replayed.spooledTimeMillis()).isEqualTo(first.spooledTimeMillis());
         assertThat(replayed.message()).usingRecursiveComparison().isEqualTo(first.message());
-        session.release(replayed);
+        session.apply(replayed, DeliveryAction.FAIL);
         Delivery again = next(session);
         assertThat(again.deliveryCount()).isEqualTo(2);
         broker.acknowledge(again);
@@ -120,7 +123,7 @@ class ReplayTest extends ReplayFixture {
     @Test
     void acknowledgingADeliveryFromBeforeTheReplayLeavesItsCopy() {
         publish("1", "2");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery before = next(session);
 
         start(ALL);
@@ -138,16 +141,16 @@ class ReplayTest extends ReplayFixture {
     @Test
     void rollingBackADeliveryFromBeforeTheReplayCausesNoRedelivery() {
         publish("1");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery before = next(session);
 
         start(ALL);
-        session.release(before);
+        session.apply(before, DeliveryAction.FAIL);
 
         Delivery replayed = next(session);
         assertThat(replayed.deliveryCount()).isEqualTo(1);
         broker.acknowledge(replayed);
-        assertThat(session.receive(NOW)).isNull();
+        assertThat(receive(session, NOW)).isNull();
         await(ReplayState.COMPLETE);
     }
 
@@ -169,7 +172,7 @@ class ReplayTest extends ReplayFixture {
     void cancelRestoresUnacknowledgedBacklogThenPostponedMessages() {
         broker.change("q", EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 2L);
         publish("1", "2", "3", "4");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         take(session, 1);
 
         start(ALL);
@@ -192,7 +195,7 @@ class ReplayTest extends ReplayFixture {
     void cancelDoesNotRestoreAnOriginalAcknowledgedDuringTheReplay() {
         broker.change("q", EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 1L);
         publish("1", "2");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery before = next(session);
 
         start(ALL);
@@ -208,7 +211,7 @@ class ReplayTest extends ReplayFixture {
         start(ALL);
         await(ReplayState.PENDING_COMPLETE);
         publish("3");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         take(session, 1);
 
         cancel();
@@ -221,7 +224,7 @@ class ReplayTest extends ReplayFixture {
     void secondStartCancelsTheRunningReplay() {
         broker.change("q", EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 1L);
         publish("1", "2", "3");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         start(ALL);
         take(session, 1);
 
@@ -243,7 +246,7 @@ class ReplayTest extends ReplayFixture {
         publish("2", "3");
         broker.clock.advance(Duration.ofSeconds(10));
         publish("4");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         ReplicationGroupMsgId third = idOf(session, 3);
 
         start(ReplayRequest.from(new ReplayStart.FromTime(then)));
@@ -258,16 +261,16 @@ class ReplayTest extends ReplayFixture {
         start(new ReplayRequest(new ReplayStart.FromTime(then), new ReplayEnd.AtMessage(third), 0));
         assertThat(take(session, 2)).containsExactly("2", "3");
         await(ReplayState.COMPLETE);
-        assertThat(session.receive(NOW)).isNull();
+        assertThat(receive(session, NOW)).isNull();
     }
 
-    private ReplicationGroupMsgId idOf(DeliverySession session, int position) {
+    private ReplicationGroupMsgId idOf(ConsumerSession session, int position) {
         List<Delivery> deliveries = new ArrayList<>();
-        Delivery delivery = session.receive(NOW);
+        Delivery delivery = receive(session, NOW);
         while (delivery != null) {
             deliveries.add(delivery);
             broker.acknowledge(delivery);
-            delivery = session.receive(NOW);
+            delivery = receive(session, NOW);
         }
         return deliveries.get(position - 1).replicationGroupMsgId();
     }
@@ -276,7 +279,7 @@ class ReplayTest extends ReplayFixture {
     void rejectedStartDoesNotAffectTheRunningReplay() {
         broker.change("q", EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 1L);
         publish("1", "2");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         start(ALL);
         Delivery running = next(session);
         Instant now = Instant.ofEpochMilli(broker.clock.millis());
@@ -300,7 +303,7 @@ class ReplayTest extends ReplayFixture {
                 ErrorCode.INVALID_PARAMETER,
                 () -> start(new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), -1)));
         assertRejected(
-                ErrorCode.NOT_FOUND, () -> broker.administration.replays().start(EndpointKind.QUEUE, "nowhere", ALL));
+                ErrorCode.NOT_FOUND, () -> broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, "nowhere", ALL));
 
         assertThat(status().state()).isEqualTo(ReplayState.ACTIVE);
         assertThat(status().refusedCount()).isEqualTo(5);
@@ -326,7 +329,7 @@ class ReplayTest extends ReplayFixture {
     void resumesAtItsPositionAfterARestart() {
         broker.change("q", EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 2L);
         publish("1", "2", "3", "4", "5");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         start(ALL);
         publish("6");
         assertThat(take(session, 2)).containsExactly("1", "2");
@@ -354,7 +357,7 @@ class ReplayTest extends ReplayFixture {
         broker.backgroundTasks.runAll();
         broker.awaitCommitter();
         assertThat(broker.spooled("q")).isEqualTo(1_000);
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         assertThat(take(session, 3_000))
                 .containsExactlyElementsOf(
                         IntStream.range(0, 3_000).mapToObj(i -> "" + i).toList());
@@ -364,7 +367,7 @@ class ReplayTest extends ReplayFixture {
     @Test
     void emptyRangeCompletesImmediately() {
         publish("1");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         ReplicationGroupMsgId last = idOf(session, 1);
 
         ReplayRange range = start(ReplayRequest.from(new ReplayStart.AfterMessage(last)));
@@ -378,32 +381,31 @@ class ReplayTest extends ReplayFixture {
     @Test
     void doesNotExceedTheRequestedRate() {
         publish("1", "2", "3", "4", "5", "6");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         broker.drain(session);
 
         start(new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 2));
 
         assertThat(take(session, 1)).containsExactly("1");
         broker.backgroundTasks.runAll();
-        assertThat(session.receive(NOW)).isNull();
+        assertThat(receive(session, NOW)).isNull();
         broker.clock.advance(Duration.ofSeconds(1));
         broker.backgroundTasks.runAll();
         assertThat(take(session, 2)).containsExactly("2", "3");
         broker.backgroundTasks.runAll();
-        assertThat(session.receive(NOW)).isNull();
+        assertThat(receive(session, NOW)).isNull();
     }
 
     @Test
     void keepsTheNewestOnALastValueQueue() {
         broker.createQueue("last", queue().with(EndpointAttributes.MAX_SPOOL_USAGE, 0L), "t/>");
         publish("1", "2", "3");
-        broker.administration.replays().start(EndpointKind.QUEUE, "last", ALL);
+        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, "last", ALL);
         publish("4");
         Awaitility.await()
                 .atMost(TestVpn.SOON)
-                .until(() -> broker.administration
-                                .replays()
-                                .status(EndpointKind.QUEUE, "last")
+                .until(() -> broker.replay()
+                                .status(MANAGEMENT, EndpointKind.QUEUE, "last")
                                 .state()
                         == ReplayState.COMPLETE);
 
@@ -416,9 +418,9 @@ class ReplayTest extends ReplayFixture {
         broker.createQueue("last", queue().with(EndpointAttributes.MAX_SPOOL_USAGE, 0L), "t/>");
         publish("1", "2");
         // The rate limit keeps the replay from finishing until the test advances the clock.
-        broker.administration.replays().start(EndpointKind.QUEUE, "last", slowReplay());
+        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, "last", slowReplay());
         publish("3", "4");
-        broker.administration.replays().cancel(EndpointKind.QUEUE, "last");
+        broker.replay().cancel(MANAGEMENT, EndpointKind.QUEUE, "last");
 
         assertThat(broker.spooled("last")).isEqualTo(1);
         assertThat(broker.drain(broker.consume("last"))).containsExactly("4");
@@ -436,7 +438,7 @@ class ReplayTest extends ReplayFixture {
         broker.change("q", EndpointAttributes.MAX_SPOOL_USAGE, 1L);
         String big = "x".repeat(300_000);
         publish("1" + big, "2" + big, "3" + big);
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         take(session, 3);
         publish("4" + big, "5" + big);
         take(session, 2);
@@ -451,7 +453,7 @@ class ReplayTest extends ReplayFixture {
     @Test
     void failsAtAMessageLargerThanTheEndpointAllows() {
         publish("1", "x".repeat(2_000), "3");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         take(session, 1);
         broker.change("q", EndpointAttributes.MAX_MSG_SIZE, 1_000L);
 
@@ -466,12 +468,12 @@ class ReplayTest extends ReplayFixture {
     void failsWhenTheTopicOfATopicEndpointIsChanged() {
         broker.createTopicEndpoint("te", TestVpn.topicEndpoint(), "t/>");
         publish("1", "2");
-        broker.administration.replays().start(EndpointKind.TOPIC_ENDPOINT, "te", slowReplay());
+        broker.replay().start(MANAGEMENT, EndpointKind.TOPIC_ENDPOINT, "te", slowReplay());
         publish("3");
 
         broker.administration.removeSubscription(EndpointKind.TOPIC_ENDPOINT, "te", TopicFilter.of("t/>"));
 
-        ReplayStatus status = broker.administration.replays().status(EndpointKind.TOPIC_ENDPOINT, "te");
+        ReplayStatus status = broker.replay().status(MANAGEMENT, EndpointKind.TOPIC_ENDPOINT, "te");
         assertThat(status.lastFailure()).isEqualTo(ReplayFailure.TOPIC_MODIFIED);
         assertThat(broker.administration
                         .endpointStatistics(EndpointKind.TOPIC_ENDPOINT, "te")
@@ -502,12 +504,12 @@ class ReplayTest extends ReplayFixture {
     @Test
     void copyingOneLoggedMessageDoesNotAffectOtherDeliveries() {
         publish("1", "2");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery first = next(session);
         broker.acknowledge(first);
         Delivery unacknowledged = next(session);
 
-        broker.administration.replays().copy(first.replicationGroupMsgId(), EndpointKind.QUEUE, "q");
+        broker.replay().copy(MANAGEMENT, first.replicationGroupMsgId(), EndpointKind.QUEUE, "q");
 
         Delivery copy = next(session);
         assertThat(text(copy)).isEqualTo("1");
@@ -519,9 +521,9 @@ class ReplayTest extends ReplayFixture {
         assertThat(broker.spooled("q")).isZero();
         assertRejected(
                 ErrorCode.REPLAY_START_MESSAGE_UNAVAILABLE,
-                () -> broker.administration
-                        .replays()
+                () -> broker.replay()
                         .copy(
+                                MANAGEMENT,
                                 new ReplicationGroupMsgId(
                                         first.replicationGroupMsgId().origin(), 999),
                                 EndpointKind.QUEUE,
@@ -537,11 +539,11 @@ class ReplayTest extends ReplayFixture {
         broker.backgroundTasks.runAll();
         assertThat(broker.spooled("ttl")).isZero();
 
-        broker.administration.replays().start(EndpointKind.QUEUE, "ttl", ALL);
+        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, "ttl", ALL);
 
         Awaitility.await().atMost(TestVpn.SOON).until(() -> broker.spooled("ttl") == 1);
         assertThat(Objects.requireNonNull(
-                                broker.vpn.browse(EndpointKind.QUEUE, "ttl", "").next())
+                                broker.browse(EndpointKind.QUEUE, "ttl", "").next())
                         .expirationMillis())
                 .isEqualTo(broker.clock.millis() + 1_000);
         broker.clock.advance(Duration.ofMillis(999));
@@ -549,7 +551,7 @@ class ReplayTest extends ReplayFixture {
         assertThat(delivery.expirationMillis()).isEqualTo(broker.clock.millis() + 1);
         broker.acknowledge(delivery);
 
-        broker.administration.replays().start(EndpointKind.QUEUE, "ttl", ALL);
+        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, "ttl", ALL);
         Awaitility.await().atMost(TestVpn.SOON).until(() -> broker.spooled("ttl") == 1);
         broker.clock.advance(Duration.ofSeconds(2));
         broker.backgroundTasks.runAll();
@@ -563,10 +565,10 @@ class ReplayTest extends ReplayFixture {
         publish("3");
         ReplayLogs.disableIngress(broker);
         publish("4");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         take(session, 1);
 
-        ReplayPreview preview = broker.administration.replays().preview(EndpointKind.QUEUE, "q", ALL);
+        ReplayPreview preview = broker.replay().preview(MANAGEMENT, EndpointKind.QUEUE, "q", ALL);
 
         assertThat(preview.range().loggedMsgs()).isEqualTo(4);
         assertThat(preview.matchingMsgs()).isEqualTo(3);
@@ -579,8 +581,8 @@ class ReplayTest extends ReplayFixture {
     @Test
     void clientReplayIdIsAcceptedOnlyOnce() {
         publish("1", "2");
-        Flow flow = broker.bind("q");
-        DeliverySession session = flow.openSession();
+        ConsumerFlow flow = broker.bind("q");
+        ConsumerSession session = flow.openSession();
         take(session, 2);
 
         assertThat(flow.startReplay("mine", ALL)).isPresent();
@@ -588,10 +590,10 @@ class ReplayTest extends ReplayFixture {
         await(ReplayState.COMPLETE);
 
         assertThat(flow.startReplay("mine", ALL)).isEmpty();
-        assertThat(session.receive(NOW)).isNull();
+        assertThat(receive(session, NOW)).isNull();
         flow.close();
         broker = broker.restarted();
-        Flow later = broker.bind("q");
+        ConsumerFlow later = broker.bind("q");
         assertThat(later.startReplay("mine", ALL)).isEmpty();
         assertThat(later.startReplay("another", ALL)).isPresent();
         assertRejected(ErrorCode.REPLAY_NOT_ACTIVE_FLOW, () -> broker.bind("q").startReplay("third", ALL));
@@ -615,18 +617,16 @@ class ReplayTest extends ReplayFixture {
                     .build());
         }
 
-        broker.administration.replays().start(EndpointKind.TOPIC_ENDPOINT, "te", ALL);
+        broker.replay().start(MANAGEMENT, EndpointKind.TOPIC_ENDPOINT, "te", ALL);
 
-        DeliverySession session = broker.vpn
-                .bind(new BindRequest(EndpointKind.TOPIC_ENDPOINT, "te", "test"))
+        ConsumerSession session = broker.bind(new BindRequest(EndpointKind.TOPIC_ENDPOINT, "te", "test"))
                 .openSession();
         assertThat(take(session, 2)).containsExactly("red", "red");
-        assertThat(session.receive(NOW)).isNull();
+        assertThat(receive(session, NOW)).isNull();
         Awaitility.await()
                 .atMost(TestVpn.SOON)
-                .until(() -> broker.administration
-                                .replays()
-                                .status(EndpointKind.TOPIC_ENDPOINT, "te")
+                .until(() -> broker.replay()
+                                .status(MANAGEMENT, EndpointKind.TOPIC_ENDPOINT, "te")
                                 .state()
                         == ReplayState.COMPLETE);
     }

@@ -1,30 +1,32 @@
 package io.reprise.broker.engine.replay;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.SteadyState;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.LoggedMessage;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.replay.ReplayStatus;
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicFilter;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
 /** The four uses of a replay, beside the live sender of a {@link SteadyState}. Each must complete, with every message once and in order. */
-record ReplayUseCases(MessageVpn vpn, VpnAdministration administration, SteadyState week) {
+record ReplayUseCases(TestClient client, AdministrationSpi administration, SteadyState week) {
     private static final String QUEUE = "application";
     private static final int BATCH_SIZE = 100;
 
@@ -62,7 +64,7 @@ record ReplayUseCases(MessageVpn vpn, VpnAdministration administration, SteadySt
     /** The model starts again while its first attempt is still running. */
     void rebuildModel() {
         create(SteadyState.ALL_TOPICS);
-        administration.replays().start(EndpointKind.QUEUE, QUEUE, ReplayRequest.from(new ReplayStart.Beginning()));
+        client.replay().start(MANAGEMENT, EndpointKind.QUEUE, QUEUE, ReplayRequest.from(new ReplayStart.Beginning()));
 
         replayFromOldest(new ReplayStart.Beginning(), 1);
     }
@@ -82,16 +84,16 @@ record ReplayUseCases(MessageVpn vpn, VpnAdministration administration, SteadySt
     private long replay(ReplayStart start, int step) {
         long newest = week.awaitSent();
         week.sendLive(BATCH_SIZE);
-        administration.replays().start(EndpointKind.QUEUE, QUEUE, ReplayRequest.from(start));
+        client.replay().start(MANAGEMENT, EndpointKind.QUEUE, QUEUE, ReplayRequest.from(start));
         long first;
-        try (Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, QUEUE, "test"))) {
-            DeliverySession session = flow.openSession();
+        try (ConsumerFlow flow = client.bind(new BindRequest(EndpointKind.QUEUE, QUEUE, "test"))) {
+            ConsumerSession session = flow.openSession();
             Delivery delivery = TestVpn.next(session);
             first = SteadyState.numberOf(delivery.message());
             WorkUnit acks = WorkUnit.acknowledging(delivery);
             for (long next = first + step; next <= newest || next <= week.awaitSent(); next += step) {
                 if ((next - first) / step % BATCH_SIZE == 0) {
-                    vpn.commit(acks).orThrow();
+                    client.vpn().commit(acks).orThrow();
                     acks = new WorkUnit();
                     week.sendLive(BATCH_SIZE / 5);
                 }
@@ -99,16 +101,16 @@ record ReplayUseCases(MessageVpn vpn, VpnAdministration administration, SteadySt
                 assertThat(SteadyState.numberOf(delivery.message())).isEqualTo(next);
                 acks.acknowledge(delivery);
             }
-            vpn.commit(acks).orThrow();
+            client.vpn().commit(acks).orThrow();
             InMemoryCluster.soon().until(() -> !status().state().isRunning());
             assertThat(status().state()).as("%s", status()).isEqualTo(ReplayState.COMPLETE);
-            assertThat(session.receive(Duration.ZERO)).isNull();
+            assertThat(receive(session, Duration.ZERO)).isNull();
         }
         administration.deleteEndpoint(EndpointKind.QUEUE, QUEUE);
         return first;
     }
 
     private ReplayStatus status() {
-        return administration.replays().status(EndpointKind.QUEUE, QUEUE);
+        return client.replay().status(MANAGEMENT, EndpointKind.QUEUE, QUEUE);
     }
 }

@@ -4,8 +4,8 @@ import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.ScalingBroker;
 import io.reprise.broker.engine.fixture.SteadyState;
 import io.reprise.broker.engine.fixture.TestBroker;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.store.MariaDbServer;
-import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.Broker;
 import java.util.stream.Stream;
@@ -50,10 +50,9 @@ class SteadyStateReplayTest {
     }
 
     private static void runAll(BrokerSpi broker, int quotaMegabytes) {
-        Broker api = new BrokerAdapter(broker);
+        BrokerSpi api = broker;
         try (SteadyState week = SteadyState.of(broker, quotaMegabytes)) {
-            ReplayUseCases cases =
-                    new ReplayUseCases(api.vpn(Broker.DEFAULT_VPN), api.administration(Broker.DEFAULT_VPN), week);
+            ReplayUseCases cases = new ReplayUseCases(TestClient.of(api), api.administration(Broker.DEFAULT_VPN), week);
             Stream.<Runnable>of(
                             cases::repairCorruption, cases::correctSubscription, cases::joinLate, cases::rebuildModel)
                     .forEach(useCase -> ScalingBroker.report(

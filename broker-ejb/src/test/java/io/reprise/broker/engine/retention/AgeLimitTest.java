@@ -7,13 +7,13 @@ import io.reprise.broker.engine.fixture.ReplayLogFixture;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.AlarmView;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.management.Retention;
 import io.reprise.broker.model.spi.management.Retention.Keeper;
 import io.reprise.broker.model.spi.management.Retention.Limit;
@@ -124,7 +124,7 @@ class AgeLimitTest {
     @Test
     void messageInFlightIsDeletedOnlyAfterItReturns() {
         broker.change("q", EndpointAttributes.MAX_MSG_AGE, 10L);
-        try (DeliverySession session = broker.consume("q")) {
+        try (ConsumerSession session = broker.consume("q")) {
             broker.publishAndReceive(session, "kept", "taken");
             broker.publish("kept", "waiting").orThrow();
             pass(11);

@@ -8,13 +8,13 @@ import io.reprise.broker.engine.fixture.TestBroker;
 import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.erasure.ErasureCriteria;
 import io.reprise.broker.model.erasure.ErasureState;
 import io.reprise.broker.model.erasure.Erasures;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
@@ -107,7 +107,7 @@ class ForgettingOnMariaDbTest {
 
     private void assertNeighboursArrive() {
         broker = broker.restarted();
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         for (String neighbour : NEIGHBOURS) {
             Delivery delivery = TestVpn.next(session);
             assertThat(TestVpn.text(delivery)).isEqualTo(neighbour);

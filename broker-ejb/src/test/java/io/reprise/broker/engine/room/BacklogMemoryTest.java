@@ -168,12 +168,12 @@ class BacklogMemoryTest extends RoomFixture {
     void vpnsShareTheLimitAndReleaseTheirPart() {
         try (InMemoryBroker server = InMemoryBroker.start(
                 InstantSource.system(), settings -> settings.withBacklogMemoryBytes(LIMIT_BYTES))) {
-            server.api().createVpn(new VpnName("hr"), VpnSettings.DEFAULTS);
+            server.broker().createVpn(new VpnName("hr"), VpnSettings.DEFAULTS);
             List<String> vpns = List.of("hr", Broker.DEFAULT_VPN);
-            vpns.forEach(vpn -> server.api()
+            vpns.forEach(vpn -> server.broker()
                     .administration(vpn)
                     .createEndpoint(QUEUE, STALLED, EndpointSettings.standard(QUEUE), TestVpn.filters(STALLED)));
-            Function<String, CommitOutcome> send = vpn -> server.api()
+            Function<String, CommitOutcome> send = vpn -> server.broker()
                     .vpn(vpn)
                     .commit(new WorkUnit()
                             .withPublishes(Collections.nCopies(2_000, grouped(1).build())));
@@ -182,7 +182,7 @@ class BacklogMemoryTest extends RoomFixture {
 
             assertThat(vpns).map(send).hasOnlyElementsOfType(Rejected.class);
 
-            server.api().administration("hr").deleteEndpoint(QUEUE, STALLED, -1);
+            server.broker().administration("hr").deleteEndpoint(QUEUE, STALLED, -1);
             send.apply(Broker.DEFAULT_VPN).orThrow();
         }
     }

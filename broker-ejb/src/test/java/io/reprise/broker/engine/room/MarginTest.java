@@ -1,12 +1,12 @@
 package io.reprise.broker.engine.room;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.model.endpoint.EndpointKind.TOPIC_ENDPOINT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.RouteView;
@@ -14,6 +14,7 @@ import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.memory.SharedRoom;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.Map;
@@ -52,9 +53,9 @@ class MarginTest extends RoomFixture {
 
     /** Sends to a queue, and settles each message at once, until a send is refused. */
     private Rejected feed(String queue, Limit limit, Consumer<Delivery> settle) {
-        DeliverySession session = broker.consume(queue);
+        ConsumerSession session = broker.consume(queue);
         Rejected refusal = fill(i -> {
-            for (Delivery next = session.receive(TestVpn.NOW); next != null; next = session.receive(TestVpn.NOW)) {
+            for (Delivery next = receive(session, TestVpn.NOW); next != null; next = receive(session, TestVpn.NOW)) {
                 settle.accept(next);
             }
             return limit.to(queue);
@@ -108,7 +109,7 @@ class MarginTest extends RoomFixture {
 
     /** Replaces each message of a queue with another, until that is refused. */
     private Rejected passOnUntilRefused(String queue, MessageBuilder result) {
-        DeliverySession session = broker.consume(queue);
+        ConsumerSession session = broker.consume(queue);
         for (long left = broker.spooled(queue); left > 0; left--) {
             WorkUnit unit = WorkUnit.acknowledging(TestVpn.next(session)).publish(result.build());
             if (broker.vpn.commit(unit) instanceof Rejected rejected) {
@@ -207,7 +208,7 @@ class MarginTest extends RoomFixture {
     @ParameterizedTest
     @EnumSource
     void aConsumerThatHasStoppedReceivingLeavesTheMarginForItsReturn(Limit limit) {
-        DeliverySession session = broker.consume(STALLED);
+        ConsumerSession session = broker.consume(STALLED);
         broker.drain(session);
         MessageBuilder expiring = message(STALLED, limit.messageBytes).ttlMillis(TTL.toMillis());
         send(20_000, limit == Limit.HEAP ? 500 : 1, expiring);

@@ -191,12 +191,12 @@ class RemedyTest extends RoomFixture {
     void aRefusalSaysNothingOfTheOtherVpnThatTakesTheRoom() {
         try (InMemoryBroker server = InMemoryBroker.start(
                 InstantSource.system(), settings -> settings.withBacklogMemoryBytes(LIMIT_BYTES))) {
-            server.api().createVpn(new VpnName("hr"), VpnSettings.DEFAULTS);
+            server.broker().createVpn(new VpnName("hr"), VpnSettings.DEFAULTS);
             Map.of("hr", 3_500, Broker.DEFAULT_VPN, 200).forEach((vpn, count) -> {
-                server.api()
+                server.broker()
                         .administration(vpn)
                         .createEndpoint(QUEUE, STALLED, EndpointSettings.standard(QUEUE), TestVpn.filters(STALLED));
-                server.api()
+                server.broker()
                         .vpn(vpn)
                         .commit(new WorkUnit().withPublishes(Collections.nCopies(count, refused)))
                         .orThrow();
@@ -207,7 +207,7 @@ class RemedyTest extends RoomFixture {
                             "in this VPN, queue 'invoices' takes the most",
                             "consume or delete its 200 waiting messages")
                     .doesNotContain("'hr'");
-            server.api().administration("hr").messages(QUEUE, STALLED).delete("");
+            server.broker().administration("hr").messages(QUEUE, STALLED).delete("");
 
             server.vpn().commit(WorkUnit.publishing(refused)).orThrow();
         }

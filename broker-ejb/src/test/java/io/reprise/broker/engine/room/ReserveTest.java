@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.room;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.VpnSettings;
@@ -17,6 +17,7 @@ import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,7 @@ class ReserveTest extends RoomFixture {
     }
 
     private void replay(String queue) {
-        broker.administration.replays().start(QUEUE, queue, ReplayRequest.from(new ReplayStart.Beginning()));
+        broker.replay().start(MANAGEMENT, QUEUE, queue, ReplayRequest.from(new ReplayStart.Beginning()));
         broker.awaitIdle();
     }
 
@@ -195,7 +196,7 @@ class ReserveTest extends RoomFixture {
         assertThat(fill(STALLED).text()).contains("queue 'invoices' takes the most");
         assertSmallQueueWorks();
 
-        broker.administration.replays().cancel(QUEUE, STALLED);
+        broker.replay().cancel(MANAGEMENT, QUEUE, STALLED);
         assertSmallQueueWorks();
     }
 
@@ -215,7 +216,7 @@ class ReserveTest extends RoomFixture {
         assertThat(bytes("audit")).isEqualTo(20_000);
         assertSmallQueueWorks();
         fill("audit");
-        DeliverySession session = broker.consume("audit");
+        ConsumerSession session = broker.consume("audit");
         for (int i = 0; i < 60; i++) {
             Delivery delivery = TestVpn.next(session);
             assertThat(delivery.message().correlationId()).isEqualTo("n" + i);

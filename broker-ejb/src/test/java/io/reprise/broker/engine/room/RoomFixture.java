@@ -5,8 +5,6 @@ import static io.reprise.broker.model.endpoint.EndpointKind.TOPIC_ENDPOINT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.AlarmCode;
@@ -18,6 +16,8 @@ import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.Collections;
@@ -121,8 +121,8 @@ abstract class RoomFixture {
         String poison = "poison".repeat(200);
         broker.publish(SMALL, poison).orThrow();
         broker.publish(SMALL, "good").orThrow();
-        try (Flow flow = broker.bind(SMALL)) {
-            DeliverySession session = flow.openSession();
+        try (ConsumerFlow flow = broker.bind(SMALL)) {
+            ConsumerSession session = flow.openSession();
             long deadLetters = broker.spooled(DMQ);
             broker.vpn.reject(TestVpn.next(session)).await().orThrow();
             assertThat(broker.spooled(DMQ)).isEqualTo(deadLetters + 1);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
@@ -12,7 +11,8 @@ import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.WorkUnit;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.vpn.VpnName;
 import java.time.InstantSource;
 import java.util.List;
@@ -38,7 +38,7 @@ class WorkAtTheLimitTest extends RoomFixture {
     }
 
     private void assertConsumerGetsNewMessages() {
-        DeliverySession session = broker.consume(STALLED);
+        ConsumerSession session = broker.consume(STALLED);
         assertThat(broker.drain(session)).isEmpty();
         for (int round = 0; round < 20; round++) {
             broker.publish(STALLED, "one").orThrow();
@@ -95,7 +95,7 @@ class WorkAtTheLimitTest extends RoomFixture {
     void expiredMessagesReachAConsumerOfDeadLettersWhileAnotherQueueFillsTheHeap() {
         send(1_000, 100, expiring(100));
         send(30_000, 500, message(NIGHT, 100));
-        DeliverySession deadLetters = broker.consume(DMQ);
+        ConsumerSession deadLetters = broker.consume(DMQ);
 
         int received = 0;
         for (int round = 0; round < 100 && received < 1_000; round++) {
@@ -172,7 +172,7 @@ class WorkAtTheLimitTest extends RoomFixture {
 
     private void passOn(Message result, boolean xa) {
         BranchId branch = new BranchId(1, new byte[1], new byte[1]);
-        DeliverySession session = broker.consume(STALLED);
+        ConsumerSession session = broker.consume(STALLED);
         for (long left = broker.spooled(STALLED); left > 0; left--) {
             WorkUnit unit = WorkUnit.acknowledging(TestVpn.next(session)).publish(result);
             if (xa) {
@@ -186,8 +186,8 @@ class WorkAtTheLimitTest extends RoomFixture {
     void topicsWithIdsInTwoVpnsRefuseNoSnapshotAndNoDelayedMessage() {
         try (InMemoryBroker server = InMemoryBroker.start(
                 InstantSource.system(), settings -> settings.withBacklogMemoryBytes(LIMIT_BYTES))) {
-            server.api().createVpn(new VpnName("hr"), VpnSettings.DEFAULTS);
-            List<MessageVpn> vpns = List.of(server.api().vpn("hr"), server.vpn());
+            server.broker().createVpn(new VpnName("hr"), VpnSettings.DEFAULTS);
+            List<VpnSpi> vpns = List.of(server.broker().vpn("hr"), server.vpn());
             vpns.forEach(vpn -> vpn.commit(ordersWithIds(140)).orThrow());
 
             MessageBuilder delayed = message("reminders", 100).deliveryTimeMillis(Long.MAX_VALUE / 2);

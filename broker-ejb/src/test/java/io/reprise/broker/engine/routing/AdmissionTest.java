@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.routing;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
@@ -10,7 +11,6 @@ import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -25,6 +25,8 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.List;
 import org.assertj.core.api.AbstractAssert;
@@ -109,7 +111,7 @@ class AdmissionTest {
     void transactionCanUseTheQuotaFreedByItsOwnAcknowledgement() {
         broker.createQueue("q", oneMegabyteQueue(), "q");
         fill("q");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
 
         CommitOutcome requeued =
                 broker.vpn.commit(new WorkUnit().acknowledge(next(session)).publish(message("q", THOUSAND_BYTES)));
@@ -192,11 +194,11 @@ class AdmissionTest {
                         .with(EndpointAttributes.REJECT_LOW_PRIORITY_MSG_LIMIT, 4L)
                         .with(EndpointAttributes.MAX_REDELIVERY, 1L),
                 "q");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         broker.publish("q", "held");
-        session.release(next(session));
+        session.apply(next(session), DeliveryAction.FAIL);
         broker.awaitCommitter();
-        assertThat(session.receive(TestVpn.NOW)).isNull();
+        assertThat(receive(session, TestVpn.NOW)).isNull();
         broker.awaitCommitter();
         assertThat(broker.queueStatistics("q").heldMsgCount()).isEqualTo(1);
         Delivery inFlight = broker.publishAndReceive(session, "q", "in flight");
@@ -205,11 +207,10 @@ class AdmissionTest {
                 .build());
         assertThat(broker.publish(lowPriorityMessage("q", "blue"))).isInstanceOf(Stored.class);
         session.close();
-        DeliverySession selecting = broker.vpn
-                .bind(new BindRequest(
+        ConsumerSession selecting = broker.bind(new BindRequest(
                         EndpointKind.QUEUE, "q", "test", "colour = 'red'", Prefetch.INHERIT, RedeliveryOverride.NONE))
                 .openSession();
-        assertThat(selecting.receive(TestVpn.NOW)).isNull();
+        assertThat(receive(selecting, TestVpn.NOW)).isNull();
 
         assertRejected(broker.publish(lowPriorityMessage("q", "red")), ErrorCode.LOW_PRIORITY_REJECTED);
 
@@ -286,8 +287,7 @@ class AdmissionTest {
         broker.publish("news/1", "one");
         broker.publish("other", "no");
 
-        DeliverySession session = broker.vpn
-                .bind(new BindRequest(EndpointKind.TOPIC_ENDPOINT, "te", "test"))
+        ConsumerSession session = broker.bind(new BindRequest(EndpointKind.TOPIC_ENDPOINT, "te", "test"))
                 .openSession();
 
         assertThat(broker.drain(session)).containsExactly("one");
@@ -298,7 +298,7 @@ class AdmissionTest {
         broker.createQueue("in", "in");
         broker.createQueue("out", "out/>");
         broker.publish("in", "work");
-        DeliverySession session = broker.consume("in");
+        ConsumerSession session = broker.consume("in");
         Delivery work = next(session);
 
         CommitOutcome outcome = broker.vpn.commit(new WorkUnit()
@@ -331,7 +331,7 @@ class AdmissionTest {
     @Test
     void ingressCanBeToggledWhileConsumersAreBound() {
         broker.createQueue("q", "q");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         broker.publish("q", "before");
 
         broker.change("q", EndpointAttributes.INGRESS_ENABLED, false);

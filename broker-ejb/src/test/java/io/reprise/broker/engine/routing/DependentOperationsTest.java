@@ -35,7 +35,7 @@ class DependentOperationsTest extends QueueFixture {
     void aHeuristicOutcomeIsForgottenOnlyOnce() {
         prepare("m");
         broker.administration.transactions().rollback(BRANCH);
-        Runnable forget = () -> broker.spi().forgetHeuristic(BRANCH).orThrow();
+        Runnable forget = () -> broker.vpn.forgetHeuristic(BRANCH).orThrow();
 
         Faults.race(broker, forget, () -> assertFails(ErrorCode.XA_UNKNOWN_BRANCH, forget::run));
 
@@ -75,9 +75,9 @@ class DependentOperationsTest extends QueueFixture {
     }
 
     private void commitInSlot(WorkUnit unit) {
-        SlotLease lease = broker.spi().leaseSlot(unit);
+        SlotLease lease = broker.vpn.leaseSlot(unit);
         broker.rows().slotTable().write(lease);
         broker.rows().slotTable().commit(lease);
-        broker.spi().completeSlot(lease.id(), true).await().orThrow();
+        broker.vpn.completeSlot(lease.id(), true).await().orThrow();
     }
 }

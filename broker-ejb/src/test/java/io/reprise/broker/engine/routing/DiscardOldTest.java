@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.routing;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.engine.vpn.TestVpn.SOON;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
@@ -12,7 +13,6 @@ import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointSettings;
@@ -25,6 +25,7 @@ import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,12 +81,12 @@ class DiscardOldTest {
 
     private List<String> drainNames(String queue) {
         List<String> names = new ArrayList<>();
-        DeliverySession session = broker.consume(queue);
-        Delivery delivery = session.receive(Duration.ZERO);
+        ConsumerSession session = broker.consume(queue);
+        Delivery delivery = receive(session, Duration.ZERO);
         while (delivery != null) {
             names.add(name(delivery));
             broker.acknowledge(delivery);
-            delivery = session.receive(Duration.ZERO);
+            delivery = receive(session, Duration.ZERO);
         }
         session.close();
         return names;
@@ -156,7 +157,7 @@ class DiscardOldTest {
     void evictionSkipsMessagesInFlightButTakesPrefetchedOnes() {
         broker.createQueue("q", discarding(), "q");
         fill();
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery inFlight = next(session);
         assertThat(broker.queueStatistics("q").bufferedMsgCount()).isPositive();
 

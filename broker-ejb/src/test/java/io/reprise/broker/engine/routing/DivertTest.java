@@ -145,7 +145,7 @@ class DivertTest {
         divert(QUEUE + "a", QUEUE + "b", "", true);
         broker.change("a", EndpointAttributes.MAX_MSG_SIZE, 1_000L);
 
-        LargeMessages.publish(broker.spi(), "a", LargeMessages.CHUNKED);
+        LargeMessages.publish(broker.vpn, "a", LargeMessages.CHUNKED);
 
         assertThat(LargeMessages.verify(
                         TestVpn.next(broker.consume("b")).message().openBody()))
@@ -159,7 +159,7 @@ class DivertTest {
         broker.change("silent", EndpointAttributes.REJECT_MSG_TO_SENDER, RejectToSender.NEVER);
         divert(QUEUE + "a", "news", "", true);
 
-        assertThatThrownBy(() -> LargeMessages.publish(broker.spi(), "a", LargeMessages.ONLY_STREAMED))
+        assertThatThrownBy(() -> LargeMessages.publish(broker.vpn, "a", LargeMessages.ONLY_STREAMED))
                 .hasMessageContaining("queue 'silent' refused");
     }
 

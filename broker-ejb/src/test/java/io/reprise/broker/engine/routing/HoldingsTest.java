@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.routing;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -145,7 +146,7 @@ class HoldingsTest {
         ReplayLogs.enable(broker.administration());
         publish("t", 1);
         publish("t", 2);
-        broker.administration().replays().start(QUEUE.kind(), "q", ReplayRequest.from(new ReplayStart.Beginning()));
+        broker.replay().start(MANAGEMENT, QUEUE.kind(), "q", ReplayRequest.from(new ReplayStart.Beginning()));
         await().until(() -> statistics().spooledMsgCount() == 2);
         stageThree(QUEUE, "t");
         broker.vpn()
@@ -184,7 +185,7 @@ class HoldingsTest {
     }
 
     private ReplayPreview preview(ReplayRequest request) {
-        return broker.administration().replays().preview(QUEUE.kind(), "q", request);
+        return broker.replay().preview(MANAGEMENT, QUEUE.kind(), "q", request);
     }
 
     private void stageThree(EndpointKey endpoint, String topic) {

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.routing;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
@@ -12,7 +13,6 @@ import io.reprise.broker.engine.store.AppendResult;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -24,6 +24,7 @@ import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.CommitOutcome.Unknown;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.List;
@@ -176,7 +177,7 @@ class L26PreparedBranchTest {
 
         broker.vpn.commitPrepared(BRANCH).orThrow();
 
-        DeliverySession session = broker.consume("out");
+        ConsumerSession session = broker.consume("out");
         assertThat(TestVpn.text(next(session))).isEqualTo("small");
         assertThat(next(session).message().body()).isEqualTo(large);
     }
@@ -382,7 +383,7 @@ class L26PreparedBranchTest {
 
         broker.vpn.commitPrepared(BRANCH).orThrow();
 
-        assertThat(broker.consume("out").receive(TestVpn.NOW)).isNull();
+        assertThat(receive(broker.consume("out"), TestVpn.NOW)).isNull();
     }
 
     @Test

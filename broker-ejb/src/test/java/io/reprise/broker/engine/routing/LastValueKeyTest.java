@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.routing;
 
+import static io.reprise.broker.engine.fixture.Consumers.receiveNow;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,8 +12,6 @@ import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
@@ -26,6 +26,8 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -97,11 +99,11 @@ class LastValueKeyTest extends KeyFixture {
     void replacingARunningMessageDoesNotAdmitAnotherThatTheSameCommitReplaces() {
         broker.change("q", EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 1L);
         send(value("a0"), value("b0"));
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         next(session);
         CompletableFuture<Delivery> admitted = new CompletableFuture<>();
-        session.whenAvailable(() -> Optional.ofNullable(session.receiveNow()).ifPresent(admitted::complete));
-        assertThat(session.receiveNow()).isNull();
+        session.whenAvailable(() -> Optional.ofNullable(receiveNow(session)).ifPresent(admitted::complete));
+        assertThat(receiveNow(session)).isNull();
 
         send(value("a1"), value("b1"));
 
@@ -114,12 +116,12 @@ class LastValueKeyTest extends KeyFixture {
     @ValueSource(longs = {0, 2})
     void aRunningMessageOfAGroupOrPartitionStaysAheadOfItsReplacement(long partitions) {
         broker.change("q", EndpointAttributes.PARTITION_COUNT, partitions);
-        Flow flow = broker.bind("q");
+        ConsumerFlow flow = broker.bind("q");
         send(grouped("a0"));
         Delivery running = next(flow.openSession());
 
         send(grouped("a1"));
-        DeliverySession other = flow.openSession();
+        ConsumerSession other = flow.openSession();
         assertThat(broker.drain(other)).isEmpty();
         send(grouped("a2"));
         fail(running);
@@ -291,9 +293,9 @@ class LastValueKeyTest extends KeyFixture {
 
     /** It adds one message a second, and the clock stands still. */
     private void startStalledReplay() {
-        broker.administration
-                .replays()
+        broker.replay()
                 .start(
+                        MANAGEMENT,
                         EndpointKind.QUEUE,
                         "q",
                         new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 1));
@@ -308,7 +310,7 @@ class LastValueKeyTest extends KeyFixture {
         switch (action) {
             case "move" -> messages(DEAD).act(dead.msgId(), new MessageAction.Move("q"), TestVpn.SOON);
             case "copy" -> messages("q").copyFrom(DEAD, dead.replicationGroupMsgId());
-            default -> broker.administration.replays().copy(dead.replicationGroupMsgId(), EndpointKind.QUEUE, "q");
+            default -> broker.replay().copy(MANAGEMENT, dead.replicationGroupMsgId(), EndpointKind.QUEUE, "q");
         }
     }
 

@@ -39,14 +39,14 @@ class RefusedUnitTest extends QueueFixture {
                         .deliveryMode(DeliveryMode.DIRECT)
                         .build());
 
-        assertFails(ErrorCode.NOT_SUPPORTED, () -> broker.spi().leaseSlot(unit), "is DIRECT");
+        assertFails(ErrorCode.NOT_SUPPORTED, () -> broker.vpn.leaseSlot(unit), "is DIRECT");
         assertNotStored(unit, ErrorCode.NOT_SUPPORTED, "is DIRECT");
     }
 
     @Test
     void aBodyThatWasUploadedForAQueueCannotGoToATopic() {
         LargeBody body = Objects.requireNonNull(
-                LargeMessages.upload(broker.spi(), "q", LargeMessages.CHUNKED).largeBody());
+                LargeMessages.upload(broker.vpn, "q", LargeMessages.CHUNKED).largeBody());
 
         assertNotStored(WorkUnit.publishing(MESSAGE.withBody(body)), ErrorCode.NOT_SUPPORTED, "uploaded for a queue");
     }
@@ -78,7 +78,7 @@ class RefusedUnitTest extends QueueFixture {
 
     @Test
     void aDiscardedUploadTakesNoMoreChunks() {
-        BodyStoreSpi bodies = broker.spi().bodies();
+        BodyStoreSpi bodies = broker.vpn.bodies();
         LargeBody.Id id = bodies.begin(TopicName.queueTopic("q"));
         bodies.discard(id);
 
@@ -92,7 +92,7 @@ class RefusedUnitTest extends QueueFixture {
 
         assertFails(
                 ErrorCode.NOT_SUPPORTED, () -> broker.vpn.prepare(BRANCH, unit).orThrow(), "cannot be prepared");
-        assertFails(ErrorCode.NOT_SUPPORTED, () -> broker.spi().leaseSlot(unit), "cannot use a slot");
+        assertFails(ErrorCode.NOT_SUPPORTED, () -> broker.vpn.leaseSlot(unit), "cannot use a slot");
         assertThat(broker.vpn.preparedBranches()).isEmpty();
     }
 
@@ -101,9 +101,7 @@ class RefusedUnitTest extends QueueFixture {
         broker.rows().failAlways(InMemoryVpnStore.Call.WRITE_SLOTS, true);
 
         assertFails(
-                ErrorCode.DATABASE_UNAVAILABLE,
-                () -> broker.spi().leaseSlot(WorkUnit.publishing(MESSAGE)),
-                "not stored");
+                ErrorCode.DATABASE_UNAVAILABLE, () -> broker.vpn.leaseSlot(WorkUnit.publishing(MESSAGE)), "not stored");
         assertThat(broker.spooled("q")).isZero();
     }
 
@@ -126,7 +124,7 @@ class RefusedUnitTest extends QueueFixture {
     void aVpnThatAnotherBrokerOwnsRejectsSettlementsWithoutThrowing() {
         Delivery delivery = broker.publishAndReceive(broker.consume("q"), "t", "m");
         broker.vpn.prepare(BRANCH, WorkUnit.publishing(MESSAGE)).orThrow();
-        VpnSpi vpn = broker.spi();
+        VpnSpi vpn = broker.vpn;
         SlotLease lease = vpn.leaseSlot(WorkUnit.publishing(MESSAGE));
         broker.backgroundTasks.holdRetries();
 

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
@@ -38,7 +38,7 @@ class RoutingChangesTest {
     }
 
     private List<String> drainQueue(String queue) {
-        try (Flow flow = broker.bind(queue)) {
+        try (ConsumerFlow flow = broker.bind(queue)) {
             return broker.drain(flow.openSession());
         }
     }

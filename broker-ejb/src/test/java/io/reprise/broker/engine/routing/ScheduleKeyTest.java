@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.routing;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.model.message.KeyProperties.CANCEL_SCHEDULED;
 import static io.reprise.broker.model.message.KeyProperties.SCHEDULE_KEY;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,9 +19,9 @@ import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
-import io.reprise.broker.model.replay.Replays;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Replay;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -204,13 +205,13 @@ class ScheduleKeyTest extends KeyFixture {
     @Test
     void aWithdrawnMessageIsNeitherCountedInADryRunNorCopiedFromTheLog() {
         send(reminder("a0", 1), reminder("b0", 1), cancel("a"));
-        Replays replays = broker.administration.replays();
+        Replay replays = broker.replay();
         ReplicationGroupMsgId cancelled =
                 broker.administration.replayLog().after(0, 1).get(0).id();
 
-        assertThatThrownBy(() -> replays.copy(cancelled, EndpointKind.QUEUE, "q"))
+        assertThatThrownBy(() -> replays.copy(MANAGEMENT, cancelled, EndpointKind.QUEUE, "q"))
                 .hasMessageContaining("cancelled");
-        assertThat(replays.preview(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()))
+        assertThat(replays.preview(MANAGEMENT, EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()))
                         .matchingMsgs())
                 .isOne();
     }

@@ -1,5 +1,9 @@
 package io.reprise.broker.engine.routing;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
+import static io.reprise.broker.engine.fixture.Consumers.receiveNow;
+import static io.reprise.broker.engine.fixture.Consumers.takeLast;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.engine.routing.SlowDisk.NO_LIMIT;
 import static io.reprise.broker.engine.routing.SlowDisk.SENT;
 import static io.reprise.broker.engine.routing.SlowDisk.SLOW_DISK;
@@ -28,11 +32,8 @@ import io.reprise.broker.engine.fixture.LogLines;
 import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.compat.FlowAdapter;
-import io.reprise.broker.model.compat.MessageVpnAdapter;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
@@ -59,9 +60,11 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.search.MessageSearch;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.ReadStart;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerHandler;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.NetworkReceiver;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
@@ -98,7 +101,7 @@ class SendVisibilityTest {
     private static final ReplayRequest WHOLE_LOG = ReplayRequest.from(new ReplayStart.Beginning());
 
     /** Counts the messages that it sees. */
-    private record Reader(String name, ToLongFunction<Broker> count) {
+    private record Reader(String name, ToLongFunction<BrokerSpi> count) {
         @Override
         public String toString() {
             return name;
@@ -111,15 +114,15 @@ class SendVisibilityTest {
 
     private static Stream<Reader> receives() {
         return Stream.of(
-                new Reader("poll", api -> count(consume(api)::receiveNow)),
-                new Reader("poll with a selector", api -> count(consume(api, "JMSPriority = 4")::receiveNow)),
+                new Reader("poll", api -> count(() -> receiveNow(consume(api)))),
+                new Reader("poll with a selector", api -> count(() -> receiveNow(consume(api, "JMSPriority = 4")))),
                 new Reader("take with a limited search", api -> {
-                    DeliverySession session = consume(api);
-                    return count(() -> session.takeNow(() -> false));
+                    ConsumerSession session = consume(api);
+                    return count(() -> takeLast(session));
                 }),
                 new Reader("short receive", api -> {
-                    DeliverySession session = consume(api);
-                    return count(() -> session.receive(Duration.ofNanos(1)));
+                    ConsumerSession session = consume(api);
+                    return count(() -> receive(session, Duration.ofNanos(1)));
                 }));
     }
 
@@ -146,15 +149,13 @@ class SendVisibilityTest {
                 new Reader("trim", api -> log(api).trimOlderThan(Instant.now().plus(NO_LIMIT))),
                 new Reader(
                         "dry run of a replay",
-                        api -> administration(api)
-                                .replays()
-                                .preview(QUEUE, "q", WHOLE_LOG)
+                        api -> api.replay()
+                                .preview(MANAGEMENT, QUEUE, "q", WHOLE_LOG)
                                 .matchingMsgs()),
                 new Reader(
                         "replay",
-                        api -> administration(api)
-                                .replays()
-                                .start(QUEUE, "q", WHOLE_LOG)
+                        api -> api.replay()
+                                .start(MANAGEMENT, QUEUE, "q", WHOLE_LOG)
                                 .loggedMsgs()),
                 new Reader("history of a topic", SendVisibilityTest::countHistory),
                 new Reader("dry run of an erasure", SendVisibilityTest::countErasable));
@@ -186,7 +187,7 @@ class SendVisibilityTest {
         return Stream.of(
                 new Reader(
                         "snapshot",
-                        api -> vpn(api).live().snapshot(TopicName.of("t")).stream()
+                        api -> vpn(api).vpn().live().snapshot(TopicName.of("t")).stream()
                                 .count()),
                 new Reader(
                         "view of a snapshot",
@@ -196,11 +197,13 @@ class SendVisibilityTest {
                         api -> administration(api).snapshots("", 10).size()),
                 new Reader(
                         "count of snapshots",
-                        api -> vpn(api).live().statistics().snapshots()),
-                new Reader("deletion of a snapshot", api -> vpn(api).live().deleteSnapshot(TopicName.of("t")) ? 1 : 0),
+                        api -> vpn(api).vpn().live().statistics().snapshots()),
+                new Reader(
+                        "deletion of a snapshot",
+                        api -> vpn(api).vpn().live().deleteSnapshot(TopicName.of("t")) ? 1 : 0),
                 new Reader("new subscriber", api -> countUntilBegun(api, new LiveStart.Snapshot())),
                 new Reader("new MQTT subscription", api -> {
-                    try (LiveTap tap = vpn(api).live().openTap("test", () -> {})) {
+                    try (LiveTap tap = vpn(api).vpn().live().openTap("test", () -> {})) {
                         return count(tap.change(TOPIC, List.of(), TOPIC)::next);
                     }
                 }));
@@ -229,7 +232,7 @@ class SendVisibilityTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("otherReaders")
     void isSeenAlthoughReceivesNeverWait(Reader reader) {
-        BiConsumer<Broker, InMemoryVpnStore> test = (api, store) -> {
+        BiConsumer<BrokerSpi, InMemoryVpnStore> test = (api, store) -> {
             send(api, SENT, message());
 
             assertThat(reader.count().applyAsLong(api)).isEqualTo(SENT);
@@ -242,7 +245,7 @@ class SendVisibilityTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("statistics")
     void isNotCountedYetIfReceivesNeverWait(Reader reader) {
-        BiConsumer<Broker, InMemoryVpnStore> test = (api, store) -> {
+        BiConsumer<BrokerSpi, InMemoryVpnStore> test = (api, store) -> {
             Runnable release = SlowDisk.holdCommits(store);
             send(api, SENT, message());
 
@@ -291,10 +294,12 @@ class SendVisibilityTest {
 
     @Test
     void anUrgentMessageIsReceivedBeforeTheBacklog() {
-        Consumer<Broker> test = api -> {
-            DeliverySession session = consume(api);
-            assertThat(session.receiveNow()).isNull();
-            vpn(api).commit(WorkUnit.publishing(TestVpn.message("t", "stored"))).orThrow();
+        Consumer<BrokerSpi> test = api -> {
+            ConsumerSession session = consume(api);
+            assertThat(receiveNow(session)).isNull();
+            vpn(api).vpn()
+                    .commit(WorkUnit.publishing(TestVpn.message("t", "stored")))
+                    .orThrow();
 
             send(api, 1, message().priority(9).text("urgent"));
 
@@ -308,7 +313,7 @@ class SendVisibilityTest {
     @Test
     void aBusyConsumerGetsItsOwnUrgentMessagesFirst() {
         onOneServer(api -> {
-            DeliverySession session = consume(api);
+            ConsumerSession session = consume(api);
             storeBacklog(api, 2);
             TestVpn.next(session);
 
@@ -321,15 +326,15 @@ class SendVisibilityTest {
 
     @Test
     void aBusyConsumerGetsAnotherThreadsUrgentMessageFirst() {
-        Consumer<Broker> test = api -> {
-            DeliverySession session = consume(api);
+        Consumer<BrokerSpi> test = api -> {
+            ConsumerSession session = consume(api);
             storeBacklog(api, 2);
-            assertThat(session.receiveNow()).isNotNull();
+            assertThat(receiveNow(session)).isNotNull();
 
             CompletableFuture.runAsync(() -> send(api, 1, message().priority(9).text("urgent")))
                     .join();
 
-            assertThat(TestVpn.text(Objects.requireNonNull(session.receiveNow())))
+            assertThat(TestVpn.text(Objects.requireNonNull(receiveNow(session))))
                     .isEqualTo("urgent");
         };
         onOneServer(test);
@@ -339,11 +344,11 @@ class SendVisibilityTest {
     @Test
     void aTakeWithALimitedSearchSeesAnotherThreadsSend() {
         onOtherNode(api -> {
-            DeliverySession session = consume(api);
+            ConsumerSession session = consume(api);
 
             CompletableFuture.runAsync(() -> send(api, 1, message())).join();
 
-            assertThat(session.takeNow(() -> false)).isNotNull();
+            assertThat(takeLast(session)).isNotNull();
         });
     }
 
@@ -351,14 +356,14 @@ class SendVisibilityTest {
     @ValueSource(booleans = {false, true})
     void noSendWaitsForAConsumerThatHasCaughtUp(boolean timed) {
         onOneServer(PollWait.ALWAYS, (api, store) -> {
-            DeliverySession session = consume(api);
+            ConsumerSession session = consume(api);
             // A send waits until the committer has finished the change that created the queue.
             storeBacklog(api, 1);
             TestVpn.next(session);
             for (int i = 0; i < 5; i++) {
                 CompletableFuture<CommitOutcome> answer = new CompletableFuture<>();
 
-                vpn(api).submit(WorkUnit.sending(message().build())).whenDecided(Runnable::run, answer::complete);
+                vpn(api).vpn().submit(WorkUnit.sending(message().build())).whenDecided(Runnable::run, answer::complete);
 
                 assertThat(answer).as("send %d", i).isCompleted();
                 assertThat(poll(session, timed)).isNotNull();
@@ -369,8 +374,8 @@ class SendVisibilityTest {
     /** The client's next receive would queue behind that wait, and so never find the queue empty. */
     @Test
     void aDrainThatHasItsOneMessageDoesNotWaitForSends() {
-        BiConsumer<Broker, InMemoryVpnStore> test = (api, store) -> {
-            VpnSpi vpn = ((MessageVpnAdapter) vpn(api)).vpn();
+        BiConsumer<BrokerSpi, InMemoryVpnStore> test = (api, store) -> {
+            VpnSpi vpn = vpn(api).vpn();
             storeBacklog(api, 1);
             CountDownLatch delivered = new CountDownLatch(1);
             ConsumerHandler handler = (ConsumerHandler) Proxy.newProxyInstance(
@@ -383,7 +388,7 @@ class SendVisibilityTest {
                         return null;
                     });
             NetworkReceiver receiver = vpn.openRemoteConnection(task -> new Thread(task).start())
-                    .attach(((FlowAdapter) vpn(api).bind(selecting(""))).flow(), handler);
+                    .attach(vpn(api).bind(selecting("")), handler);
             CountDownLatch written = new CountDownLatch(1);
             store.onAppend(entry -> Latches.await(written));
             try {
@@ -411,7 +416,7 @@ class SendVisibilityTest {
             EndpointSettings selective = EndpointSettings.standard(EndpointKind.TOPIC_ENDPOINT)
                     .with(EndpointAttributes.SELECTOR, "stop = true");
             administration(api).createEndpoint(EndpointKind.TOPIC_ENDPOINT, "control", selective, TOPIC);
-            DeliverySession session = vpn(api).bind(new BindRequest(EndpointKind.TOPIC_ENDPOINT, "control", "test"))
+            ConsumerSession session = vpn(api).bind(new BindRequest(EndpointKind.TOPIC_ENDPOINT, "control", "test"))
                     .openSession();
 
             assertNullWithoutAWait(store, session, () -> send(api, 1, message()));
@@ -420,8 +425,8 @@ class SendVisibilityTest {
 
     @Test
     void aPollDoesNotWaitForItsOwnDelayedMessage() {
-        BiConsumer<Broker, InMemoryVpnStore> test = (api, store) -> {
-            DeliverySession session = consume(api);
+        BiConsumer<BrokerSpi, InMemoryVpnStore> test = (api, store) -> {
+            ConsumerSession session = consume(api);
             MessageBuilder delayed =
                     message().deliveryTimeMillis(Instant.now().plus(NO_LIMIT).toEpochMilli());
 
@@ -433,11 +438,11 @@ class SendVisibilityTest {
 
     @Test
     void aConsumerThatStandsByDoesNotWait() {
-        BiConsumer<Broker, InMemoryVpnStore> test = (api, store) -> {
+        BiConsumer<BrokerSpi, InMemoryVpnStore> test = (api, store) -> {
             administration(api).createEndpoint(QUEUE, "exclusive", TestVpn.queue(), TestVpn.filters("other"));
             BindRequest request = new BindRequest(QUEUE, "exclusive", "test");
             assertThat(vpn(api).bind(request).isActive()).isTrue();
-            DeliverySession standby = vpn(api).bind(request).openSession();
+            ConsumerSession standby = vpn(api).bind(request).openSession();
 
             assertNullWithoutAWait(store, standby, () -> send(api, 1, message("other")));
         };
@@ -446,13 +451,13 @@ class SendVisibilityTest {
     }
 
     /** One thread sends and then polls, while the disk hangs. */
-    private static void assertNullWithoutAWait(InMemoryVpnStore store, DeliverySession session, Runnable send) {
+    private static void assertNullWithoutAWait(InMemoryVpnStore store, ConsumerSession session, Runnable send) {
         CountDownLatch written = new CountDownLatch(1);
         store.onAppend(entry -> Latches.await(written));
         try {
             assertThat(CompletableFuture.supplyAsync(() -> {
                         send.run();
-                        return session.receiveNow() == null;
+                        return receiveNow(session) == null;
                     }))
                     .succeedsWithin(TestVpn.SOON.dividedBy(2))
                     .isEqualTo(true);
@@ -475,7 +480,7 @@ class SendVisibilityTest {
         });
     }
 
-    private static WeakReference<String> sendWithNewHeader(Broker api) {
+    private static WeakReference<String> sendWithNewHeader(BrokerSpi api) {
         String header = UUID.randomUUID().toString();
         send(api, 1, message("first").correlationId(header));
         return new WeakReference<>(header);
@@ -492,15 +497,16 @@ class SendVisibilityTest {
     void aReplacedValueIsNotReceived(EndpointSettings settings) {
         onOneServer(api -> {
             administration(api).changeEndpoint(QUEUE, "q", settings, -1);
-            DeliverySession session = consume(api);
-            vpn(api).commit(WorkUnit.publishing(
+            ConsumerSession session = consume(api);
+            vpn(api).vpn()
+                    .commit(WorkUnit.publishing(
                             message().property("key", 1).text("old").build()))
                     .orThrow();
 
             send(api, 1, message().property("key", 1).text("new"));
 
             assertThat(TestVpn.nextText(session)).isEqualTo("new");
-            assertThat(session.receiveNow()).isNull();
+            assertThat(receiveNow(session)).isNull();
         });
     }
 
@@ -511,19 +517,18 @@ class SendVisibilityTest {
             broker.createQueue("q", queue(), "t");
             broker.createQueue("other");
             broker.publish("t", "stored").orThrow();
-            DeliverySession busy = broker.consume("q");
+            ConsumerSession busy = broker.consume("q");
             Delivery first = TestVpn.next(busy);
             broker.publish("t", "backlog").orThrow();
-            DeliverySession choosy =
-                    broker.vpn.bind(selecting("JMSPriority = 9")).openSession();
-            DeliverySession elsewhere = broker.consume("other");
+            ConsumerSession choosy = broker.bind(selecting("JMSPriority = 9")).openSession();
+            ConsumerSession elsewhere = broker.consume("other");
             ScriptedStore.Gate gate = broker.holdCommitter();
 
             broker.vpn.commit(WorkUnit.sending(message().build())).orThrow();
 
             assertThat(List.of(first, TestVpn.next(busy))).map(TestVpn::text).containsExactly("stored", "backlog");
-            assertThat(choosy.receiveNow()).isNull();
-            assertThat(elsewhere.receiveNow()).isNull();
+            assertThat(receiveNow(choosy)).isNull();
+            assertThat(receiveNow(elsewhere)).isNull();
             assertThat(broker.administration.endpointStatistics(QUEUE, "other").totalMsgCount())
                     .isZero();
             assertThat(broker.vpn.live().snapshot(TopicName.of("unrelated"))).isEmpty();
@@ -552,16 +557,16 @@ class SendVisibilityTest {
     void metricsAndHealthNeverWait() throws IOException {
         try (InMemoryBroker broker =
                 InMemoryBroker.start(InstantSource.system(), settings -> settings.withSendWait(NO_LIMIT))) {
-            prepare(broker.api());
+            prepare(broker.broker());
             InMemoryVpnStore store = broker.store(Broker.DEFAULT_VPN);
             store.beginOutage();
-            send(broker.api(), 1, message());
+            send(broker.broker(), 1, message());
             ByteArrayOutputStream metrics = new ByteArrayOutputStream();
 
-            broker.api().writeMetrics(metrics);
+            broker.broker().writeMetrics(metrics);
 
             assertThat(metrics.toString(StandardCharsets.UTF_8)).contains("reprise_messages_lost_total");
-            assertThat(broker.api().health()).isNotEmpty();
+            assertThat(broker.broker().health()).isNotEmpty();
             store.endOutage();
         }
     }
@@ -570,12 +575,12 @@ class SendVisibilityTest {
     void readersAnswerWithoutTheMessageWhileTheCommitHangs() {
         try (TestVpn broker = TestVpn.start(settings -> settings.withSendWait(SLOW_DISK))) {
             broker.createQueue("q", "t");
-            DeliverySession session = broker.consume("q");
+            ConsumerSession session = broker.consume("q");
             ScriptedStore.Gate gate = broker.holdCommitter();
 
             broker.vpn.commit(WorkUnit.sending(message().build())).orThrow();
 
-            assertThat(session.receiveNow()).isNull();
+            assertThat(receiveNow(session)).isNull();
             assertThat(broker.administration.endpointStatistics(QUEUE, "q").totalMsgCount())
                     .isZero();
             assertThat(broker.administration.statistics().spooledMsgCount()).isZero();
@@ -588,7 +593,7 @@ class SendVisibilityTest {
     void aLateReplyToAClosingTemporaryQueueIsRefusedAndNotLost() throws Exception {
         try (TestVpn broker = TestVpn.start();
                 LogLines log = new LogLines(PublishRecorder.class)) {
-            TemporaryEndpoint replies = broker.vpn.createTemporary(new TemporaryRequest.Queue());
+            TemporaryEndpoint replies = broker.createTemporary(new TemporaryRequest.Queue());
             Message reply = Message.to(TopicName.queueTopic(replies.name()))
                     .deliveryMode(DeliveryMode.NON_PERSISTENT)
                     .text("late")
@@ -620,11 +625,11 @@ class SendVisibilityTest {
         }
     }
 
-    private static EndpointMessages messages(Broker api) {
+    private static EndpointMessages messages(BrokerSpi api) {
         return administration(api).messages(QUEUE, "q");
     }
 
-    private static ReplayLog log(Broker api) {
+    private static ReplayLog log(BrokerSpi api) {
         return administration(api).replayLog();
     }
 
@@ -632,14 +637,14 @@ class SendVisibilityTest {
         return new MessageSearch("JMSPriority = 4", 0, 10, NO_LIMIT);
     }
 
-    private static long countHistory(Broker api) {
+    private static long countHistory(BrokerSpi api) {
         return countUntilBegun(api, new LiveStart.History(10));
     }
 
-    private static long countUntilBegun(Broker api, LiveStart start) {
+    private static long countUntilBegun(BrokerSpi api, LiveStart start) {
         List<LiveEvent> events = new CopyOnWriteArrayList<>();
         try (LiveSubscription subscription =
-                vpn(api).live().subscribe(LiveRequest.of(TOPIC, start, "test"), () -> {})) {
+                vpn(api).vpn().live().subscribe(LiveRequest.of(TOPIC, start, "test"), () -> {})) {
             InMemoryCluster.soon().until(() -> {
                 Stream.generate(subscription::poll).takeWhile(Objects::nonNull).forEach(events::add);
                 return events.stream().anyMatch(LiveEvent.Begun.class::isInstance);
@@ -651,7 +656,7 @@ class SendVisibilityTest {
                 .count();
     }
 
-    private static long countErasable(Broker api) {
+    private static long countErasable(BrokerSpi api) {
         Erasures erasures = api.replay().erasures(ADMINISTRATOR);
         String id = erasures.start(ErasureCriteria.ofSelector("JMSPriority = 4"), true, "test")
                 .id();

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.routing;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
+import static io.reprise.broker.engine.fixture.Consumers.receiveNow;
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,26 +10,27 @@ import io.reprise.broker.engine.configuration.PollWait;
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.ReplayLogs;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -50,56 +53,56 @@ final class SlowDisk {
 
     private SlowDisk() {}
 
-    static @Nullable Delivery poll(DeliverySession session, boolean timed) {
-        return timed ? session.receive(Duration.ofNanos(1)) : session.receiveNow();
+    static @Nullable Delivery poll(ConsumerSession session, boolean timed) {
+        return timed ? receive(session, Duration.ofNanos(1)) : receiveNow(session);
     }
 
-    static @Nullable Delivery pollOnce(Broker api, String queue, boolean timed) {
-        try (Flow flow = vpn(api).bind(new BindRequest(QUEUE, queue, "test"));
-                DeliverySession session = flow.openSession()) {
+    static @Nullable Delivery pollOnce(BrokerSpi api, String queue, boolean timed) {
+        try (ConsumerFlow flow = vpn(api).bind(new BindRequest(QUEUE, queue, "test"));
+                ConsumerSession session = flow.openSession()) {
             return acknowledged(api, poll(session, timed));
         }
     }
 
-    static void storeBacklog(Broker api, int messages) {
+    static void storeBacklog(BrokerSpi api, int messages) {
         WorkUnit unit = new WorkUnit();
         IntStream.range(0, messages).forEach(i -> unit.publish(TestVpn.message("t", "stored")));
-        vpn(api).commit(unit).orThrow();
+        vpn(api).vpn().commit(unit).orThrow();
     }
 
-    static void onOneServer(Consumer<Broker> test) {
+    static void onOneServer(Consumer<BrokerSpi> test) {
         onOneServer((api, store) -> test.accept(api));
     }
 
-    static void onOneServer(BiConsumer<Broker, InMemoryVpnStore> test) {
+    static void onOneServer(BiConsumer<BrokerSpi, InMemoryVpnStore> test) {
         onOneServer(PollWait.LIMITED, test);
     }
 
-    static void onOneServer(PollWait pollWait, BiConsumer<Broker, InMemoryVpnStore> test) {
+    static void onOneServer(PollWait pollWait, BiConsumer<BrokerSpi, InMemoryVpnStore> test) {
         try (InMemoryBroker broker = InMemoryBroker.start(
                 InstantSource.system(),
                 settings -> settings.withSendWait(NO_LIMIT).withPollWait(pollWait))) {
-            run(test, broker.api(), broker.store(Broker.DEFAULT_VPN));
+            run(test, broker.broker(), broker.store(Broker.DEFAULT_VPN));
         }
     }
 
-    static void onOtherNode(Consumer<Broker> test) {
+    static void onOtherNode(Consumer<BrokerSpi> test) {
         onOtherNode((api, store) -> test.accept(api));
     }
 
-    static void onOtherNode(BiConsumer<Broker, InMemoryVpnStore> test) {
+    static void onOtherNode(BiConsumer<BrokerSpi, InMemoryVpnStore> test) {
         onOtherNode(PollWait.LIMITED, test);
     }
 
-    static void onOtherNode(PollWait pollWait, BiConsumer<Broker, InMemoryVpnStore> test) {
+    static void onOtherNode(PollWait pollWait, BiConsumer<BrokerSpi, InMemoryVpnStore> test) {
         try (InMemoryCluster cluster = InMemoryCluster.start(
                 2, settings -> settings.withSendWait(NO_LIMIT).withPollWait(pollWait))) {
             InMemoryCluster.Node other = cluster.node(cluster.node(0).owns(Broker.DEFAULT_VPN) ? 1 : 0);
-            run(test, other.api(), cluster.catalog().store(Broker.DEFAULT_VPN));
+            run(test, other.broker(), cluster.catalog().store(Broker.DEFAULT_VPN));
         }
     }
 
-    private static void run(BiConsumer<Broker, InMemoryVpnStore> test, Broker api, InMemoryVpnStore store) {
+    private static void run(BiConsumer<BrokerSpi, InMemoryVpnStore> test, BrokerSpi api, InMemoryVpnStore store) {
         prepare(api);
         store.slowAppends(SLOW_DISK);
         test.accept(api, store);
@@ -115,14 +118,14 @@ final class SlowDisk {
                 .isTrue();
     }
 
-    static @Nullable Delivery acknowledged(Broker api, @Nullable Delivery delivery) {
+    static @Nullable Delivery acknowledged(BrokerSpi api, @Nullable Delivery delivery) {
         if (delivery != null) {
-            vpn(api).submit(WorkUnit.acknowledging(delivery));
+            vpn(api).vpn().submit(WorkUnit.acknowledging(delivery));
         }
         return delivery;
     }
 
-    static void prepare(Broker api) {
+    static void prepare(BrokerSpi api) {
         ReplayLogs.enable(administration(api));
         administration(api).createEndpoint(QUEUE, "q", queue(), TOPIC);
     }
@@ -141,17 +144,18 @@ final class SlowDisk {
                 .text("m");
     }
 
-    static void send(Broker api, int times, MessageBuilder message) {
+    static void send(BrokerSpi api, int times, MessageBuilder message) {
         for (int i = 0; i < times; i++) {
-            assertThat(vpn(api).commit(WorkUnit.sending(message.build()))).isInstanceOf(CommitOutcome.Admitted.class);
+            assertThat(vpn(api).vpn().commit(WorkUnit.sending(message.build())))
+                    .isInstanceOf(CommitOutcome.Admitted.class);
         }
     }
 
-    static MessageVpn vpn(Broker api) {
-        return api.vpn(Broker.DEFAULT_VPN);
+    static TestClient vpn(BrokerSpi api) {
+        return TestClient.of(api);
     }
 
-    static VpnAdministration administration(Broker api) {
+    static AdministrationSpi administration(BrokerSpi api) {
         return api.administration(Broker.DEFAULT_VPN);
     }
 
@@ -159,11 +163,11 @@ final class SlowDisk {
         return new BindRequest(QUEUE, "q", "test", selector, Prefetch.INHERIT, RedeliveryOverride.NONE);
     }
 
-    static DeliverySession consume(Broker api) {
+    static ConsumerSession consume(BrokerSpi api) {
         return consume(api, "");
     }
 
-    static DeliverySession consume(Broker api, String selector) {
+    static ConsumerSession consume(BrokerSpi api, String selector) {
         return vpn(api).bind(selecting(selector)).openSession();
     }
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +39,7 @@ class SpecialPropertiesTest {
     void aScheduledTimeIsANumberOrItsText() {
         long dueMillis = broker.clock.millis() + 60_000;
         List.of(dueMillis, (double) dueMillis, " " + dueMillis).forEach(due -> send("_AMQ_SCHED_DELIVERY", due));
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
 
         assertThat(broker.drain(session)).isEmpty();
         broker.clock.advance(Duration.ofMinutes(1));

@@ -16,8 +16,8 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.topic.TopicFilter;
-import io.reprise.broker.model.vpn.Routing;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executors;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class SubscriptionRulesTest extends QueueFixture {
     private static final TopicFilter NEWS = TopicFilter.of("news");
 
-    private final Routing routing = broker.routing();
+    private final RoutingSpi routing = broker.routing();
 
     @Test
     void anInvalidChangeOfFiltersDoesNotFailTheOthersOfItsCommit() {

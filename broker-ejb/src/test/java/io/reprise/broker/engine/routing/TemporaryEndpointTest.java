@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.routing;
 
+import static io.reprise.broker.engine.fixture.Consumers.endReason;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.engine.vpn.TestVpn.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -12,8 +14,6 @@ import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
@@ -30,6 +30,9 @@ import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.store.EndpointEntity;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
@@ -47,23 +50,22 @@ class TemporaryEndpointTest {
     }
 
     private TemporaryEndpoint queue() {
-        return broker.vpn.createTemporary(new TemporaryRequest.Queue());
+        return broker.createTemporary(new TemporaryRequest.Queue());
     }
 
     private TemporaryEndpoint subscription(String topic) {
-        return broker.vpn.createTemporary(new TemporaryRequest.Subscription(TopicFilter.of(topic), ""));
+        return broker.createTemporary(new TemporaryRequest.Subscription(TopicFilter.of(topic), ""));
     }
 
     private TemporaryEndpoint shared(String name, String topic, String selector) {
-        return broker.vpn.createTemporary(
-                new TemporaryRequest.SharedSubscription(name, TopicFilter.of(topic), selector));
+        return broker.createTemporary(new TemporaryRequest.SharedSubscription(name, TopicFilter.of(topic), selector));
     }
 
-    private Flow bind(TemporaryEndpoint endpoint) {
-        return broker.vpn.bind(new BindRequest(endpoint.kind(), endpoint.name(), "test"));
+    private ConsumerFlow bind(TemporaryEndpoint endpoint) {
+        return broker.bind(new BindRequest(endpoint.kind(), endpoint.name(), "test"));
     }
 
-    private DeliverySession consume(TemporaryEndpoint endpoint) {
+    private ConsumerSession consume(TemporaryEndpoint endpoint) {
         return bind(endpoint).openSession();
     }
 
@@ -90,11 +92,11 @@ class TemporaryEndpointTest {
     @Test
     void temporaryQueueReceivesAndRedeliversMessages() {
         TemporaryEndpoint queue = queue();
-        DeliverySession session = consume(queue);
+        ConsumerSession session = consume(queue);
         broker.publish("#P2P/QUE/" + queue.name(), "reply");
         Delivery first = TestVpn.next(session);
 
-        session.release(first);
+        session.apply(first, DeliveryAction.FAIL);
         Delivery again = TestVpn.next(session);
 
         assertThat(TestVpn.text(again)).isEqualTo("reply");
@@ -117,14 +119,14 @@ class TemporaryEndpointTest {
     @Test
     void closeDeletesTheEndpointAndItsMessages() {
         TemporaryEndpoint queue = queue();
-        Flow flow = bind(queue);
+        ConsumerFlow flow = bind(queue);
         broker.publish("#P2P/QUE/" + queue.name(), "never read");
 
         queue.close();
         queue.close();
 
         assertThat(names(EndpointKind.QUEUE)).isEmpty();
-        assertThat(flow.endReason()).contains("was deleted");
+        assertThat(endReason(flow)).contains("was deleted");
         assertThat(broker.administration.statistics().spooledMsgCount()).isZero();
         assertThat(broker.publish("#P2P/QUE/" + queue.name(), "too late"))
                 .isInstanceOfSatisfying(
@@ -134,14 +136,14 @@ class TemporaryEndpointTest {
     @Test
     void anEmptyQueueIsGoneAtOnceWithoutACommit() {
         TemporaryEndpoint queue = queue();
-        Flow flow = bind(queue);
+        ConsumerFlow flow = bind(queue);
         long commitNo = broker.core().callOnCommitter(VpnState::lastCommitNo);
 
         queue.close();
 
         assertThat(broker.core().callOnCommitter(VpnState::lastCommitNo)).isEqualTo(commitNo);
         assertThat(names(EndpointKind.QUEUE)).isEmpty();
-        assertThat(flow.endReason()).contains("was deleted");
+        assertThat(endReason(flow)).contains("was deleted");
         assertThat(broker.publish("#P2P/QUE/" + queue.name(), "too late"))
                 .isInstanceOfSatisfying(
                         Rejected.class, rejected -> assertThat(rejected.code()).isEqualTo(ErrorCode.NO_SUCH_QUEUE));
@@ -201,8 +203,8 @@ class TemporaryEndpointTest {
     void sharedSubscriptionExistsUntilItsLastConsumerCloses() {
         TemporaryEndpoint first = shared("s", "t", "");
         TemporaryEndpoint second = shared("s", "t", "");
-        DeliverySession one = consume(first);
-        DeliverySession other = consume(second);
+        ConsumerSession one = consume(first);
+        ConsumerSession other = consume(second);
 
         broker.publish("t", "1");
         broker.publish("t", "2");
@@ -234,7 +236,7 @@ class TemporaryEndpointTest {
     void invalidSelectorIsRejectedAndCreatesNoEndpoint() {
         assertRejected(
                 ErrorCode.INVALID_SELECTOR,
-                () -> broker.vpn.createTemporary(new TemporaryRequest.Subscription(TopicFilter.of("t"), "x = = 1")));
+                () -> broker.createTemporary(new TemporaryRequest.Subscription(TopicFilter.of("t"), "x = = 1")));
 
         assertThat(names(EndpointKind.TOPIC_ENDPOINT)).isEmpty();
     }
@@ -270,7 +272,7 @@ class TemporaryEndpointTest {
 
         assertRejected(
                 ErrorCode.REPLAY_TEMPORARY_ENDPOINT,
-                () -> broker.administration.replays().start(endpoint.kind(), endpoint.name(), all));
+                () -> broker.replay().start(MANAGEMENT, endpoint.kind(), endpoint.name(), all));
         assertRejected(ErrorCode.REPLAY_TEMPORARY_ENDPOINT, () -> bind(endpoint).startReplay("mine", all));
     }
 
@@ -280,7 +282,7 @@ class TemporaryEndpointTest {
         TemporaryEndpoint endpoint = subscription("t");
         broker.createQueue("kept", "t");
         broker.publish("t", "both");
-        DeliverySession session = consume(endpoint);
+        ConsumerSession session = consume(endpoint);
         TestVpn.next(session);
         long before = broker.lastCommitNo();
 
@@ -351,9 +353,9 @@ class TemporaryEndpointTest {
     @Test
     void restartOnMariaDbDeletesUnclosedTemporaryEndpoints() {
         try (TestBroker first = TestBroker.onNewDatabase()) {
-            TemporaryEndpoint queue = first.vpn.createTemporary(new TemporaryRequest.Queue());
-            first.vpn.createTemporary(new TemporaryRequest.Subscription(TopicFilter.of("t"), "x > 1"));
-            first.vpn.createTemporary(new TemporaryRequest.SharedSubscription("s", TopicFilter.of("t"), ""));
+            TemporaryEndpoint queue = first.createTemporary(new TemporaryRequest.Queue());
+            first.createTemporary(new TemporaryRequest.Subscription(TopicFilter.of("t"), "x > 1"));
+            first.createTemporary(new TemporaryRequest.SharedSubscription("s", TopicFilter.of("t"), ""));
             assertThat(first.vpn.commit(WorkUnit.publishing(TestVpn.message("#P2P/QUE/" + queue.name(), "never read"))))
                     .isInstanceOf(Stored.class);
 

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.routing;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -158,14 +159,16 @@ class TransfersTest {
         publish(order("older"));
         changeOrders(Map.of("maxMsgSpoolUsage", 0, "ingressEnabled", false));
         publish(order("newer"));
-        var replays = broker.administration().replays();
+        var replays = broker.replay();
         ReplayRequest all = ReplayRequest.from(new ReplayStart.Beginning());
 
-        assertThatThrownBy(() -> replays.preview(ORDERS.kind(), "orders", all)).hasMessageContaining("migration hold");
-        assertThatThrownBy(() -> replays.start(ORDERS.kind(), "orders", all)).hasMessageContaining("migration hold");
+        assertThatThrownBy(() -> replays.preview(MANAGEMENT, ORDERS.kind(), "orders", all))
+                .hasMessageContaining("migration hold");
+        assertThatThrownBy(() -> replays.start(MANAGEMENT, ORDERS.kind(), "orders", all))
+                .hasMessageContaining("migration hold");
 
         transfers.release(ORDERS);
-        replays.start(ORDERS.kind(), "orders", all);
+        replays.start(MANAGEMENT, ORDERS.kind(), "orders", all);
         await().untilAsserted(() -> assertThat(texts(ORDERS)).containsExactly("newer"));
     }
 
@@ -178,9 +181,7 @@ class TransfersTest {
         changeOrders(Map.of("lastValueKey", "key", "ingressEnabled", false));
         publish(order("newer").property("key", "a"));
 
-        broker.administration()
-                .replays()
-                .start(ORDERS.kind(), "orders", ReplayRequest.from(new ReplayStart.Beginning()));
+        broker.replay().start(MANAGEMENT, ORDERS.kind(), "orders", ReplayRequest.from(new ReplayStart.Beginning()));
         await().until(() -> texts(ORDERS).contains("newer"));
         transfers.release(ORDERS);
 

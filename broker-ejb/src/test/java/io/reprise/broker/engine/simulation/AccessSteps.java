@@ -5,11 +5,12 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.access.DefaultAction;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.Broker;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +22,7 @@ final class AccessSteps {
 
     private AccessSteps() {}
 
-    static void createUser(VpnAdministration vpn) {
+    static void createUser(AdministrationSpi vpn) {
         vpn.objects().create(PROFILE, Acl.rules(DefaultAction.ALLOW, DefaultAction.ALLOW));
         vpn.objects().create(ObjectName.of(ObjectKind.CLIENT_USERNAME, World.USER), Acl.withProfile(World.USER));
         vpn.objects()
@@ -44,7 +45,7 @@ final class AccessSteps {
             world.administration().objects().change(PROFILE, Acl.rules(action(publish), action(subscribe)), -1);
             world.ledger.mayPublish = publish;
             world.ledger.maySubscribe = subscribe;
-            Broker broker = world.deployment.broker(0);
+            BrokerSpi broker = world.deployment.broker(0);
             boolean closed = publish && !subscribe;
             world.administration().changeVpn(world.monitor().vpn().settings().with(VpnAttributes.CLOSED, closed), -1);
             Violation.check(
@@ -67,7 +68,7 @@ final class AccessSteps {
             }
         }
 
-        private static boolean admitsStranger(Broker broker) {
+        private static boolean admitsStranger(BrokerSpi broker) {
             try {
                 broker.vpn(Broker.DEFAULT_VPN, new ClientIdentity("stranger", World.IDENTITY.address(), false));
                 return true;

@@ -124,7 +124,7 @@ final class Audit implements Invariant {
                         part.countMessages() + reservedOn(part.config.id()).count())
                 .sum();
         long total = world.deployment
-                .spi(world.deployment.ownerNode())
+                .broker(world.deployment.ownerNode())
                 .routing()
                 .endpoints(Caller.management(Broker.DEFAULT_VPN))
                 .endpointStatistics(endpoint.config.kind(), endpoint.config.name())

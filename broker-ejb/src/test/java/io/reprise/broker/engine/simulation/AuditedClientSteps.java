@@ -4,8 +4,8 @@ import io.reprise.broker.engine.store.InMemorySlots;
 import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.definition.Definitions;
 import io.reprise.broker.model.spi.SlotLease;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -100,8 +100,10 @@ final class AuditedClientSteps {
             return new AuditedWork(world, sends, world.audit.consumers.take(world.clients.get(slot), acks));
         }
 
-        private MessageVpn connection(World world) {
-            return world.clients.containsKey(slot) ? world.clients.get(slot).binding.vpn : world.connect(0, false);
+        private VpnSpi connection(World world) {
+            return world.clients.containsKey(slot)
+                    ? world.clients.get(slot).binding.vpn
+                    : world.connect(0, false).vpn();
         }
     }
 
@@ -125,10 +127,11 @@ final class AuditedClientSteps {
         public void apply(World world) {
             AuditedWork work = world.audit.branches.remove(branch);
             if (work != null && commit) {
-                work.decided(world.connect(0, false).commitPrepared(Transaction.xid(branch)));
+                work.decided(world.connect(0, false).vpn().commitPrepared(Transaction.xid(branch)));
             } else if (work != null) {
                 work.failed();
                 world.connect(0, false)
+                        .vpn()
                         .rollbackPrepared(Transaction.xid(branch))
                         .orThrow();
             }
@@ -148,7 +151,7 @@ final class AuditedClientSteps {
             work.attempt(() -> {
                 InMemorySlots table = world.deployment.store().slotTable();
                 SlotLease lease =
-                        world.deployment.spi(node).vpn(Broker.DEFAULT_VPN).leaseSlot(work.unit);
+                        world.deployment.broker(node).vpn(Broker.DEFAULT_VPN).leaseSlot(work.unit);
                 Violation.check(table.write(lease), "fence", "%s could not write its slot", this);
                 change.apply(world);
                 table.commit(lease);

@@ -75,6 +75,6 @@ final class AuditedCommits {
                 .unfinished
                 .logs
                 .computeIfAbsent(node, number -> new FakeTransactionLog("node" + number))
-                .attachTo(world.deployment.spi(node));
+                .attachTo(world.deployment.broker(node));
     }
 }

@@ -1,12 +1,12 @@
 package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.management.MessageView;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -30,10 +30,10 @@ final class AuditedConsumers {
 
     void bind(World world, ConsumerSteps.Bind request, AuditedEndpoint endpoint) {
         EndpointConfig config = endpoint.config;
-        MessageVpn vpn = world.connect(request.node(), request.restricted());
-        Flow flow = vpn.bind(request.toRequest(config.kind(), ""));
+        TestClient caller = world.connect(request.node(), request.restricted());
+        ConsumerFlow flow = caller.bind(request.toRequest(config.kind(), ""));
         EndpointLedger settings = new EndpointLedger(world.ledger, config.name(), config.settings(), List.of());
-        Client client = Client.open(request.slot(), new Binding(request, settings, vpn, flow, ""));
+        Client client = Client.open(request.slot(), new Binding(request, settings, caller.vpn(), flow, ""));
         endpoints.put(client, endpoint);
         world.clients.put(client.slot, client);
         client.addCredit(request.credit());

@@ -5,7 +5,7 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.OverflowPolicy;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageView;
-import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.transfer.SubscriberText;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -108,7 +108,7 @@ final class AuditedEndpoint {
                 && usedBytes() > settings.maxSpoolBytes();
     }
 
-    EndpointMessages on(VpnAdministration vpn) {
+    EndpointMessages on(AdministrationSpi vpn) {
         return vpn.messages(config.kind(), config.name());
     }
 
@@ -126,7 +126,7 @@ final class AuditedEndpoint {
     }
 
     /** Checks that the broker shows exactly these messages, and charges exactly their size. */
-    void compareWith(VpnAdministration vpn) {
+    void compareWith(AdministrationSpi vpn) {
         List<Long> listed =
                 on(vpn).after(0, 1_000).stream().map(MessageView::msgId).toList();
         List<AuditedMessage> visible = visible();

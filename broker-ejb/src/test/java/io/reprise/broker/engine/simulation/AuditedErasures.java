@@ -46,7 +46,7 @@ final class AuditedErasures {
     }
 
     private static Erasures jobs(World world) {
-        return world.deployment.spi(0).replay().erasures(Caller.management(Broker.DEFAULT_VPN));
+        return world.deployment.broker(0).replay().erasures(Caller.management(Broker.DEFAULT_VPN));
     }
 
     /** Checks the jobs that have completed since the last call. */

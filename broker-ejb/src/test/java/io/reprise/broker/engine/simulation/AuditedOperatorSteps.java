@@ -1,12 +1,14 @@
 package io.reprise.broker.engine.simulation;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
+
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageAction;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -35,11 +37,11 @@ final class AuditedOperatorSteps {
             EndpointLedger routes = world.ledger.endpoint(name).orElseThrow();
             endpoint.requestedReplay = new AuditedReplay(
                     endpoint,
-                    world.administration().replays().preview(routes.kind(), name, request),
+                    world.replay().preview(MANAGEMENT, routes.kind(), name, request),
                     keepBacklog,
                     world.audit.logged(send -> routes.matchesLogged(send) && selection.selects(send)));
             Optional.ofNullable(endpoint.replay).ifPresent(running -> running.cancelled = true);
-            world.administration().replays().start(routes.kind(), name, request);
+            world.replay().start(MANAGEMENT, routes.kind(), name, request);
         }
     }
 
@@ -51,7 +53,7 @@ final class AuditedOperatorSteps {
                     .filter(endpoint -> endpoint.replay != null)
                     .ifPresent(endpoint -> {
                         endpoint.replay.cancelled = true;
-                        world.administration().replays().cancel(endpoint.config.kind(), name);
+                        world.replay().cancel(MANAGEMENT, endpoint.config.kind(), name);
                     });
         }
     }
@@ -90,7 +92,7 @@ final class AuditedOperatorSteps {
                     });
         }
 
-        private void act(VpnAdministration vpn, AuditedEndpoint endpoint, long msgId) {
+        private void act(AdministrationSpi vpn, AuditedEndpoint endpoint, long msgId) {
             EndpointMessages messages = endpoint.on(vpn);
             switch (action) {
                 case DELETE -> messages.act(msgId, new MessageAction.Delete(), Duration.ZERO);

@@ -88,7 +88,7 @@ final class AuditedPauses {
             now.add(old.name());
         }
         world.deployment
-                .spi(1)
+                .broker(1)
                 .administration(Broker.DEFAULT_VPN)
                 .followPauses("node", before, new PausedDestinations(now, Set.of()));
         world.audit.catchUp();

@@ -1,9 +1,9 @@
 package io.reprise.broker.engine.simulation;
 
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 final class Binding {
     final ConsumerSteps.Bind request;
     final EndpointLedger endpoint;
-    final MessageVpn vpn;
-    final Flow flow;
+    final VpnSpi vpn;
+    final ConsumerFlow flow;
     final String clientSession;
     final List<Client> clients = new ArrayList<>();
     boolean open = true;
@@ -22,7 +22,7 @@ final class Binding {
     /** The step in which the broker ended the flow, or -1. */
     int endedStep = -1;
 
-    Binding(ConsumerSteps.Bind request, EndpointLedger endpoint, MessageVpn vpn, Flow flow, String clientSession) {
+    Binding(ConsumerSteps.Bind request, EndpointLedger endpoint, VpnSpi vpn, ConsumerFlow flow, String clientSession) {
         this.clientSession = clientSession;
         this.request = request;
         this.endpoint = endpoint;

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.simulation;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.simulation.AuditedClientSteps.Work;
@@ -57,9 +58,10 @@ class ChangeSimulationTest {
             for (Map<String, Object> change : Reconfigure.CHANGES.of(attribute)) {
                 new StartReplay(name, 0, Selection.ALL, false).apply(world);
                 world.checkWithinStep.run();
-                assertThat(world.monitor()
-                                .replays()
-                                .status(new Target.OfEndpoint(name).kind(), name)
+                assertThat(world.deployment
+                                .owner()
+                                .replay()
+                                .status(MANAGEMENT, new Target.OfEndpoint(name).kind(), name)
                                 .state())
                         .as("the replay waits for room before %s", change)
                         .isEqualTo(ReplayState.ACTIVE);

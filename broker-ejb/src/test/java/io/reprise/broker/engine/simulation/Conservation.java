@@ -1,10 +1,12 @@
 package io.reprise.broker.engine.simulation;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
+
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.management.MessageView;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.replay.ReplayState;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -27,11 +29,15 @@ final class Conservation {
     }
 
     void reconcile() {
-        VpnAdministration vpn = world.monitor();
+        AdministrationSpi vpn = world.monitor();
         for (EndpointLedger endpoint : world.ledger.endpoints()) {
             ReplayState replay = endpoint.replay == null
                     ? ReplayState.NONE
-                    : vpn.replays().status(endpoint.kind(), endpoint.name).state();
+                    : world.deployment
+                            .owner()
+                            .replay()
+                            .status(MANAGEMENT, endpoint.kind(), endpoint.name)
+                            .state();
             followReplay(endpoint, replay);
             compare(endpoint, list(endpoint));
             if (replay == ReplayState.COMPLETE) {
@@ -48,7 +54,8 @@ final class Conservation {
 
     private void followReplay(EndpointLedger endpoint, ReplayState state) {
         if (state == ReplayState.FAILED) {
-            endpoint.replay.checkFailure(world.monitor().replays().status(endpoint.kind(), endpoint.name));
+            endpoint.replay.checkFailure(
+                    world.deployment.owner().replay().status(MANAGEMENT, endpoint.kind(), endpoint.name));
             endpoint.copies.stream()
                     .filter(this::wasDeadLetteredBeforeFailure)
                     .toList()

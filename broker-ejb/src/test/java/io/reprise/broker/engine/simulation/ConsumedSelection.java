@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.simulation;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
+
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.replay.ConsumedPeriod;
 import io.reprise.broker.model.replay.ReplayPreview;
@@ -66,8 +68,10 @@ final class ConsumedSelection implements Invariant {
         ConsumedPeriod period = new ConsumedPeriod(
                 Optional.of(Instant.ofEpochMilli(fromMillis)), Optional.of(Instant.ofEpochMilli(toMillis)), false);
 
-        ReplayPreview dryRun =
-                world.monitor().replays().preview(endpoint.kind(), endpoint.name, ReplayRequest.consumedIn(period));
+        ReplayPreview dryRun = world.deployment
+                .owner()
+                .replay()
+                .preview(MANAGEMENT, endpoint.kind(), endpoint.name, ReplayRequest.consumedIn(period));
 
         boolean hasSameBounds = logged.isEmpty()
                 || (dryRun.range().firstMsgId() == logged.get(0).msgId()

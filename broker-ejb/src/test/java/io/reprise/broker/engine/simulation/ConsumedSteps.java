@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.simulation;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
+
 import io.reprise.broker.model.replay.ConsumedPeriod;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayPreview;
@@ -29,7 +31,7 @@ final class ConsumedSteps {
     }
 
     static RestorePoints points(World world) {
-        return world.deployment.spi(1).replay().restorePoints(Caller.management(Broker.DEFAULT_VPN));
+        return world.deployment.broker(1).replay().restorePoints(Caller.management(Broker.DEFAULT_VPN));
     }
 
     record CreatePoint(String name) implements Step {
@@ -152,7 +154,7 @@ final class ConsumedSteps {
                 world.ledger.logged().stream().filter(consumed::contains).toList();
         ReplayRequest request = new ReplayRequest(
                 new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 0, selection.text, true, Optional.of(period));
-        ReplayPreview dryRun = world.administration().replays().preview(endpoint.kind(), endpoint.name, request);
+        ReplayPreview dryRun = world.replay().preview(MANAGEMENT, endpoint.kind(), endpoint.name, request);
         Violation.check(
                 dryRun.missingMsgs() == consumed.size() - logged.size()
                         && (dryRun.unrecordedBeforeMillis() == 0
@@ -164,7 +166,7 @@ final class ConsumedSteps {
                 dryRun,
                 logged,
                 consumed);
-        world.administration().replays().start(endpoint.kind(), endpoint.name, request);
+        world.replay().start(MANAGEMENT, endpoint.kind(), endpoint.name, request);
         ReplayLedger.startSelected(
                 endpoint, logged.stream().filter(selection::selects).toList(), 0, true);
         endpoint.replay.follow(

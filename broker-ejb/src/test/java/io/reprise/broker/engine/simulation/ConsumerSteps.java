@@ -1,15 +1,15 @@
 package io.reprise.broker.engine.simulation;
 
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Browse;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -68,17 +68,17 @@ final class ConsumerSteps {
 
         private void bind(World world, EndpointLedger target, String clientSession, Function<Binding, Client> session) {
             boolean allowed = target.settings.egressEnabled() && (!restricted || Binding.isPermitted(target));
-            MessageVpn vpn = world.connect(node, restricted);
+            TestClient caller = world.connect(node, restricted);
 
-            Flow flow;
+            ConsumerFlow flow;
             try {
-                flow = vpn.bind(toRequest(target.kind(), clientSession));
+                flow = caller.bind(toRequest(target.kind(), clientSession));
             } catch (BrokerException e) {
                 Violation.check(!allowed, "refused bind", "%s", e.getMessage());
                 return;
             }
             Violation.check(allowed, "forbidden bind", "%s was accepted", this);
-            Binding binding = new Binding(this, target, vpn, flow, clientSession);
+            Binding binding = new Binding(this, target, caller.vpn(), flow, clientSession);
             target.bindings.add(binding);
             add(world, session.apply(binding), credit);
         }

@@ -3,9 +3,7 @@ package io.reprise.broker.engine.simulation;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
-import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.spi.BrokerSpi;
-import io.reprise.broker.model.vpn.Broker;
 import java.time.Duration;
 import java.util.stream.IntStream;
 
@@ -25,14 +23,10 @@ interface Deployment extends AutoCloseable {
     }
 
     /** Returns the broker that the node's clients use. */
-    BrokerSpi spi(int node);
-
-    default Broker broker(int node) {
-        return new BrokerAdapter(spi(node));
-    }
+    BrokerSpi broker(int node);
 
     /** Returns the owner's engine, without routing. */
-    Broker owner();
+    BrokerSpi owner();
 
     VpnCore core();
 

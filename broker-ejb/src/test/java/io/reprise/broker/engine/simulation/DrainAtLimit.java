@@ -1,19 +1,19 @@
 package io.reprise.broker.engine.simulation;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 
 import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.room.VpnUsage;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.WorkUnit;
-import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -26,16 +26,16 @@ record DrainAtLimit(List<String> queues) implements Step {
 
     @Override
     public void apply(World world) {
-        MessageVpn vpn = world.deployment.owner().vpn(Broker.DEFAULT_VPN);
-        List<Flow> flows = queues.stream()
-                .map(queue -> vpn.bind(new BindRequest(QUEUE, queue, "drain")))
+        TestClient client = TestClient.of(world.deployment.owner());
+        List<ConsumerFlow> flows = queues.stream()
+                .map(queue -> client.bind(new BindRequest(QUEUE, queue, "drain")))
                 .toList();
         try {
-            List<DeliverySession> sessions =
-                    flows.stream().map(Flow::openSession).toList();
+            List<ConsumerSession> sessions =
+                    flows.stream().map(ConsumerFlow::openSession).toList();
             for (int round = 0; round < MAX_ROUNDS; round++) {
-                drain(world, vpn, sessions);
-                Rejected refusal = send(vpn);
+                drain(world, client, sessions);
+                Rejected refusal = send(client);
                 if (refusal == null) {
                     return;
                 }
@@ -48,18 +48,18 @@ record DrainAtLimit(List<String> queues) implements Step {
             }
             throw new Violation("refused after draining", "deleting dead letters does not help", null);
         } finally {
-            flows.forEach(Flow::close);
+            flows.forEach(ConsumerFlow::close);
         }
     }
 
-    private void drain(World world, MessageVpn vpn, List<DeliverySession> sessions) {
+    private void drain(World world, TestClient client, List<ConsumerSession> sessions) {
         boolean progress = true;
         for (int round = 0; progress; round++) {
             Violation.check(round < MAX_ROUNDS, "never drained", "the consumers keep receiving");
             new TimeSteps.Advance(1_000, true).apply(world);
             world.awaitEngine();
             long commitNo = world.lastCommitNo();
-            sessions.forEach(session -> consume(vpn, session));
+            sessions.forEach(session -> consume(client, session));
             world.awaitEngine();
             progress = commitNo != world.lastCommitNo();
         }
@@ -71,15 +71,15 @@ record DrainAtLimit(List<String> queues) implements Step {
         }
     }
 
-    private static void consume(MessageVpn vpn, DeliverySession session) {
-        for (Delivery next = session.receive(TestVpn.NOW); next != null; next = session.receive(TestVpn.NOW)) {
-            vpn.commit(WorkUnit.acknowledging(next)).orThrow();
+    private static void consume(TestClient client, ConsumerSession session) {
+        for (Delivery next = receive(session, TestVpn.NOW); next != null; next = receive(session, TestVpn.NOW)) {
+            client.vpn().commit(WorkUnit.acknowledging(next)).orThrow();
         }
     }
 
-    private @Nullable Rejected send(MessageVpn vpn) {
+    private @Nullable Rejected send(TestClient client) {
         for (String queue : queues) {
-            if (vpn.commit(WorkUnit.publishing(TestVpn.message(queue, "x".repeat(5_000))))
+            if (client.vpn().commit(WorkUnit.publishing(TestVpn.message(queue, "x".repeat(5_000))))
                     instanceof Rejected rejected) {
                 return rejected;
             }

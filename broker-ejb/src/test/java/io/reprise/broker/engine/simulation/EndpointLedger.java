@@ -4,8 +4,6 @@ import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
-import io.reprise.broker.model.endpoint.RedeliveryOverride;
-import io.reprise.broker.model.endpoint.RedeliveryPolicy;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.ArrayList;
@@ -103,8 +101,8 @@ final class EndpointLedger {
         }
     }
 
-    RedeliveryPolicy policy() {
-        return RedeliveryOverride.NONE.over(settings);
+    ExpectedRedelivery policy() {
+        return new ExpectedRedelivery(settings);
     }
 
     boolean matches(Send send) {

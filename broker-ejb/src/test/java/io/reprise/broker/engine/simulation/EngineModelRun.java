@@ -5,12 +5,12 @@ import static io.reprise.broker.engine.vpn.TestVpn.queue;
 import static io.reprise.broker.engine.vpn.TestVpn.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.Consumers;
 import io.reprise.broker.engine.simulation.ModelQueue.QueuedMessage;
 import io.reprise.broker.engine.simulation.ModelQueue.State;
 import io.reprise.broker.engine.store.AppendResult;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -22,6 +22,8 @@ import io.reprise.broker.model.message.PublisherStamp;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,10 +60,10 @@ final class EngineModelRun implements AutoCloseable {
     /** A consumer and its unsettled deliveries. */
     private static final class Consumer {
         final ModelQueue queue;
-        DeliverySession session;
+        ConsumerSession session;
         final List<Delivery> unsettled = new ArrayList<>();
 
-        Consumer(ModelQueue queue, DeliverySession session) {
+        Consumer(ModelQueue queue, ConsumerSession session) {
             this.queue = queue;
             this.session = session;
         }
@@ -224,7 +226,7 @@ final class EngineModelRun implements AutoCloseable {
     private void receive() {
         Consumer consumer = any(consumers);
         ModelQueue queue = consumer.queue;
-        Delivery delivery = consumer.session.receive(NOW);
+        Delivery delivery = Consumers.receive(consumer.session, NOW);
         if (delivery == null) {
             assertThat(queue.next(broker.clock.millis())).isNull();
         } else {
@@ -247,7 +249,7 @@ final class EngineModelRun implements AutoCloseable {
         }
         Delivery delivery = consumer.unsettled.remove(0);
         runWithFault(() -> {
-            consumer.session.release(delivery);
+            consumer.session.apply(delivery, DeliveryAction.FAIL);
             return awaitOutcome();
         });
         if (fault != AppendFault.CUT_OFF_BEFORE) {
@@ -269,7 +271,7 @@ final class EngineModelRun implements AutoCloseable {
         Consumer consumer = any(consumers);
         if (!consumer.unsettled.isEmpty()) {
             Delivery delivery = consumer.unsettled.remove(0);
-            consumer.session.giveBack(delivery);
+            consumer.session.apply(delivery, DeliveryAction.RELEASE);
             consumer.queue.returnUncounted(delivery.msgId());
             broker.awaitCommitter();
         }

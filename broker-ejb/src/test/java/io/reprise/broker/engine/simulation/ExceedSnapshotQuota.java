@@ -8,9 +8,9 @@ import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.List;
 
 /** Sets a quota for snapshots, and sends more retained messages than fit, on subjects that nothing else uses. */
@@ -31,7 +31,7 @@ record ExceedSnapshotQuota(int node) implements Step {
         world.administration().changeVpn(unlimited.with(VpnAttributes.MAX_SNAPSHOT_USAGE, QUOTA_BYTES / 1_000_000), -1);
         LiveSubjects live = world.deployment.owner().vpn(Broker.DEFAULT_VPN).live();
         LiveStatistics before = live.statistics();
-        MessageVpn client = world.connect(node, false);
+        VpnSpi client = world.connect(node, false).vpn();
 
         SUBJECTS.forEach(subject -> client.live().publish(retained(subject, DeliveryMode.DIRECT)));
         flush(world);

@@ -14,7 +14,10 @@ final class ExpectedAlarms implements Invariant {
     private static final long LASTING_EXCESS_MILLIS = 90_000;
 
     static boolean isActive(World world, int node, AlarmCode code, String subject) {
-        return world.deployment.spi(node).shared(Alarms.class, Alarms::new).isActive(code, Broker.DEFAULT_VPN, subject);
+        return world.deployment
+                .broker(node)
+                .shared(Alarms.class, Alarms::new)
+                .isActive(code, Broker.DEFAULT_VPN, subject);
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitTicket;
 import io.reprise.broker.model.publish.WorkUnit;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.VpnSpi;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -64,7 +64,7 @@ record InterruptedCommit(Phase phase, boolean written, int slot, int acks, List<
                 () -> work.committedAfter(world, commitNo));
 
         ConsumerSteps.Bind sender = client.binding.request;
-        MessageVpn vpn = world.connect(sender.node(), sender.restricted());
+        VpnSpi vpn = world.connect(sender.node(), sender.restricted()).vpn();
         CommitOutcome outcome = vpn.commit(WorkUnit.resolving(ticket));
         Violation.check(
                 written ? outcome instanceof CommitOutcome.Stored : outcome instanceof CommitOutcome.Rejected,
@@ -93,7 +93,7 @@ record InterruptedCommit(Phase phase, boolean written, int slot, int acks, List<
 
     private void decide(World world, Client client, int branch) {
         long commitNo = world.lastCommitNo();
-        MessageVpn vpn = world.connect(client.binding.request.node(), false);
+        VpnSpi vpn = world.connect(client.binding.request.node(), false).vpn();
         if (phase == Phase.COMMIT_PREPARED) {
             interrupt(
                     world,

@@ -29,6 +29,7 @@ final class KeySteps {
             VpnSettings settings = world.monitor().vpn().settings();
             world.administration().changeVpn(settings.with(Map.of("maxDuplicateIds", MAX_DUPLICATE_IDS)), -1);
             CommitOutcome outcome = world.connect(node, false)
+                    .vpn()
                     .commit(WorkUnit.publishing(Send.unrouted()
                             .property(KeyProperties.DUPLICATE_ID, id)
                             .build()));
@@ -51,6 +52,7 @@ final class KeySteps {
         @Override
         public void apply(World world) {
             world.connect(node, false)
+                    .vpn()
                     .commit(WorkUnit.publishing(Message.to(TopicName.of(topic))
                             .property(KeyProperties.CANCEL_SCHEDULED, key)
                             .build()))

@@ -8,9 +8,9 @@ import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -109,7 +109,7 @@ final class LiveSteps {
         public void apply(World world) {
             Ledger ledger = world.ledger;
             long nowMillis = ledger.nowMillis();
-            MessageVpn vpn = world.connect(node, false);
+            VpnSpi vpn = world.connect(node, false).vpn();
             List<Runnable> records = new ArrayList<>();
             for (Send send : sends) {
                 if (send.isDirect()) {
@@ -264,7 +264,7 @@ final class LiveSteps {
                             sent.send().retained() && sent.send().topic().equals(subject))
                     .toList();
             if (!retained.isEmpty()) {
-                world.connect(node, false).live().deleteSnapshot(TopicName.of(subject));
+                world.connect(node, false).vpn().live().deleteSnapshot(TopicName.of(subject));
                 world.ledger.deletedSnapshots.addAll(retained);
             }
         }

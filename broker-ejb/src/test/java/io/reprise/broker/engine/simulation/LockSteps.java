@@ -52,7 +52,7 @@ final class LockSteps {
             boolean free = world.locks.values().stream().allMatch(other -> other.mustBeLost);
             AtomicBoolean notified = new AtomicBoolean();
             Optional<LockSpi> lock = world.deployment
-                    .spi(node)
+                    .broker(node)
                     .coordination()
                     .orElseThrow()
                     .tryLock(Broker.DEFAULT_VPN, "jms/client", "", () -> notified.set(true));

@@ -2,16 +2,16 @@ package io.reprise.broker.engine.simulation;
 
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import java.util.List;
 
 /**
@@ -31,23 +31,23 @@ final class NeighbourProgress implements Invariant {
         if (world.monitor().endpoint(QUEUE, QUEUE_NAME).isEmpty()) {
             return;
         }
-        MessageVpn vpn = world.connect(0, false);
+        TestClient client = world.connect(0, false);
         long lastMsgId = 0;
         for (String text : List.of(POISON, "good")) {
-            CommitOutcome outcome = vpn.commit(WorkUnit.publishing(TestVpn.message(QUEUE_NAME, text)));
+            CommitOutcome outcome = client.vpn().commit(WorkUnit.publishing(TestVpn.message(QUEUE_NAME, text)));
             Violation.check(outcome instanceof CommitOutcome.Stored, RULE, "%s", outcome);
             lastMsgId = outcome.orThrow().firstMsgId();
         }
-        try (Flow flow = vpn.bind(new BindRequest(QUEUE, QUEUE_NAME, "small"))) {
-            DeliverySession session = flow.openSession();
-            vpn.reject(TestVpn.next(session)).await().orThrow();
+        try (ConsumerFlow flow = client.bind(new BindRequest(QUEUE, QUEUE_NAME, "small"))) {
+            ConsumerSession session = flow.openSession();
+            client.vpn().reject(TestVpn.next(session)).await().orThrow();
             EndpointMessages dead = world.monitor().messages(QUEUE, Ledger.DEAD);
             List<MessageView> deadLetters = dead.after(lastMsgId, 10);
             Violation.check(deadLetters.size() == 1, RULE, "the rejection left the dead letters %s", deadLetters);
             dead.deleteOne(deadLetters.get(0).msgId());
             Delivery next = TestVpn.next(session);
             Violation.check(TestVpn.text(next).equals("good"), RULE, "the rejected message came again");
-            vpn.commit(WorkUnit.acknowledging(next)).orThrow();
+            client.vpn().commit(WorkUnit.acknowledging(next)).orThrow();
         }
     }
 }

@@ -1,18 +1,19 @@
 package io.reprise.broker.engine.simulation;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.OverflowPolicy;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -55,7 +56,7 @@ final class NeighbourSteps {
     record SetUp(int queueBytes, int deadMessageQueueBytes) implements Step {
         @Override
         public void apply(World world) {
-            VpnAdministration vpn = world.administration();
+            AdministrationSpi vpn = world.administration();
             vpn.changeVpn(vpn.vpn().settings().with(Map.of("maxMsgSpoolUsage", 1, "spoolReservePercent", 10)), -1);
             vpn.changeEndpoint(
                     QUEUE, Ledger.DEAD, TestVpn.queue().with(Map.of("maxMsgSpoolBytes", deadMessageQueueBytes)), -1);
@@ -71,7 +72,7 @@ final class NeighbourSteps {
     record Flood(String queue, int bodyBytes, boolean expiring, int node) implements Step {
         @Override
         public void apply(World world) {
-            MessageVpn vpn = world.connect(node, false);
+            TestClient caller = world.connect(node, false);
             Message message = Message.to(TopicName.of(queue))
                     .bytes(new byte[bodyBytes])
                     .property("JMSXGroupID", "k")
@@ -80,7 +81,7 @@ final class NeighbourSteps {
             for (int perCommit = 32, commits = 0; perCommit > 0; commits++) {
                 Violation.check(commits < MAX_FLOOD_COMMITS, "heap limit", "'%s' is never refused", queue);
                 WorkUnit unit = new WorkUnit().withPublishes(Collections.nCopies(perCommit, message));
-                if (!Refusals.OF_CLIENTS.attempt(() -> vpn.commit(unit).orThrow())) {
+                if (!Refusals.OF_CLIENTS.attempt(() -> caller.vpn().commit(unit).orThrow())) {
                     perCommit /= 2;
                 }
             }
@@ -100,15 +101,16 @@ final class NeighbourSteps {
     record Operate(String queue, Action action) implements Step {
         @Override
         public void apply(World world) {
-            VpnAdministration vpn = world.administration();
+            AdministrationSpi vpn = world.administration();
             Refusals.OF_ACTIONS.attempt(() -> {
                 switch (action) {
                     case PURGE -> vpn.messages(QUEUE, queue).delete("");
                     case PURGE_DEAD_LETTERS -> vpn.messages(QUEUE, Ledger.DEAD).delete("");
                     case DEAD_LETTER -> vpn.messages(QUEUE, queue).deadLetter("");
                     case RETRY -> vpn.messages(QUEUE, Ledger.DEAD).retry("");
-                    case REPLAY -> vpn.replays().start(QUEUE, queue, ReplayRequest.from(new ReplayStart.Beginning()));
-                    case CANCEL_REPLAY -> vpn.replays().cancel(QUEUE, queue);
+                    case REPLAY ->
+                        world.replay().start(MANAGEMENT, QUEUE, queue, ReplayRequest.from(new ReplayStart.Beginning()));
+                    case CANCEL_REPLAY -> world.replay().cancel(MANAGEMENT, QUEUE, queue);
                     case DISCARD_OLD ->
                         vpn.endpoint(QUEUE, queue)
                                 .ifPresent(view -> vpn.changeEndpoint(

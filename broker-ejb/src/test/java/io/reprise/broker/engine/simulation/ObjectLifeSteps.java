@@ -8,10 +8,10 @@ import io.reprise.broker.model.definition.OnConflict;
 import io.reprise.broker.model.definition.PlannedChange;
 import io.reprise.broker.model.definition.VpnDefinition;
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.object.VpnObjects;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Broker;
 import java.util.List;
@@ -125,7 +125,7 @@ final class ObjectLifeSteps {
     record ToggleLogFilter(String filter) implements Step {
         @Override
         public void apply(World world) {
-            VpnAdministration vpn = world.administration();
+            AdministrationSpi vpn = world.administration();
             if (!Refusals.OF_CHANGES.attempt(
                     () -> vpn.removeReplayLogFilter(World.REPLAY_LOG, TopicFilter.of(filter)))) {
                 Refusals.OF_CHANGES.attempt(() -> vpn.addReplayLogFilter(World.REPLAY_LOG, TopicFilter.of(filter)));

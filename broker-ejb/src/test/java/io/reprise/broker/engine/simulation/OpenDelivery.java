@@ -1,7 +1,6 @@
 package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.endpoint.RedeliveryPolicy;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.spi.consumer.DeliveryEnding;
 import io.reprise.broker.model.spi.consumer.ExplainableDelivery;
@@ -202,7 +201,7 @@ final class OpenDelivery {
     }
 
     private long backOffMillis() {
-        RedeliveryPolicy policy = copy.endpoint.policy();
+        ExpectedRedelivery policy = copy.endpoint.policy();
         return policy.isExhausted(delivery.deliveryCount()) ? 0 : policy.delayMillis(delivery.deliveryCount());
     }
 

@@ -2,12 +2,12 @@ package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.engine.fixture.ScriptedBean;
 import io.reprise.broker.engine.fixture.ScriptedBean.Result;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.ConsumerPause;
 import io.reprise.broker.model.topic.TopicFilter;
-import io.reprise.broker.model.vpn.Broker;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -53,12 +53,12 @@ final class OutageLedger {
 
     private void bind() {
         for (int node = 0; node < deploy.nodes(); node++) {
-            beans.add(new ScriptedBean(world.deployment.spi(node), deploy.sessions(), LIMIT, deploy.selector()));
+            beans.add(new ScriptedBean(world.deployment.broker(node), deploy.sessions(), LIMIT, deploy.selector()));
         }
     }
 
     void publish(String text) {
-        world.connect(0, false).commit(ScriptedBean.publishing(text)).orThrow();
+        world.connect(0, false).vpn().commit(ScriptedBean.publishing(text)).orThrow();
         waiting.put(text, new Expected());
     }
 
@@ -171,14 +171,13 @@ final class OutageLedger {
 
     private void removeDeadLetters() {
         world.awaitEngine();
-        ScriptedBean.deadLetters(world.deployment.owner().vpn(Broker.DEFAULT_VPN))
-                .forEach((text, attempts) -> {
-                    if (waiting.containsKey(text)) {
-                        Violation.check(attempts == LIMIT, "delivery limit", "%s after %d attempts", text, attempts);
-                        checkCount(text, attempts);
-                        waiting.remove(text);
-                    }
-                });
+        ScriptedBean.deadLetters(TestClient.of(world.deployment.owner())).forEach((text, attempts) -> {
+            if (waiting.containsKey(text)) {
+                Violation.check(attempts == LIMIT, "delivery limit", "%s after %d attempts", text, attempts);
+                checkCount(text, attempts);
+                waiting.remove(text);
+            }
+        });
     }
 
     private void checkCount(String text, int attempts) {

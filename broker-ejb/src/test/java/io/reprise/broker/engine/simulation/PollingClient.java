@@ -1,14 +1,17 @@
 package io.reprise.broker.engine.simulation;
 
+import static io.reprise.broker.engine.fixture.Consumers.receiveNow;
+
 import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 
-/** Receives from a {@link DeliverySession} without waiting. */
+/** Receives from a {@link ConsumerSession} without waiting. */
 final class PollingClient extends Client {
-    private final DeliverySession session;
+    private final ConsumerSession session;
 
     PollingClient(int slot, Binding binding) {
         super(slot, binding);
@@ -19,7 +22,7 @@ final class PollingClient extends Client {
     boolean run() {
         int before = credit;
         while (credit > 0) {
-            Delivery next = session.receiveNow();
+            Delivery next = receiveNow(session);
             if (next == null) {
                 break;
             }
@@ -36,7 +39,7 @@ final class PollingClient extends Client {
             case FAIL -> binding.vpn.fail(delivery);
             case REJECT -> binding.vpn.reject(delivery);
             case RELEASE -> {
-                session.giveBack(delivery);
+                session.apply(delivery, DeliveryAction.RELEASE);
                 yield PendingOutcome.done();
             }
         };

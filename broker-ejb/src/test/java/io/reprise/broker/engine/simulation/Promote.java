@@ -4,7 +4,7 @@ import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.VpnSpi;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,7 +32,7 @@ record Promote(int node, Send send, boolean joinsCommit) implements Step {
         Ledger ledger = world.ledger;
         long commitNo = world.lastCommitNo();
         long nowMillis = ledger.nowMillis();
-        MessageVpn vpn = world.connect(node, false);
+        VpnSpi vpn = world.connect(node, false).vpn();
         vpn.live().publish(send.message(nowMillis).build());
         ledger.direct.add(new ConfirmedMessage(send, ledger.lastMsgId(), nowMillis, nowMillis, false));
         if (joinsCommit) {

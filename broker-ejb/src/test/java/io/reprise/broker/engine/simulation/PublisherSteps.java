@@ -4,7 +4,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.PublisherStamp;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.VpnSpi;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.stream.IntStream;
@@ -37,7 +37,7 @@ final class PublisherSteps {
             }
             NavigableSet<Long> accepted = world.ledger.sequences.get(restricted);
             long sequence = accepted.isEmpty() ? FIRST_SEQUENCE : accepted.last() + offset;
-            CommitOutcome outcome = send(world.connect(node, restricted), SHARED_ID, sequence);
+            CommitOutcome outcome = send(world.connect(node, restricted).vpn(), SHARED_ID, sequence);
             if (!accepted.isEmpty() && offset < -WINDOW) {
                 Violation.check(
                         outcome instanceof CommitOutcome.Rejected rejected
@@ -63,11 +63,12 @@ final class PublisherSteps {
             if (!world.ledger.mayPublish) {
                 return;
             }
-            MessageVpn vpn = world.connect(node, false);
+            VpnSpi vpn = world.connect(node, false).vpn();
             IntStream.range(0, MAX_IDS)
                     .forEach(i -> send(vpn, number + "-" + i, 1).orThrow());
             for (boolean restricted : List.of(false, true)) {
-                send(world.connect(node, restricted), Send.PUBLISHER_ID, number).orThrow();
+                send(world.connect(node, restricted).vpn(), Send.PUBLISHER_ID, number)
+                        .orThrow();
                 new UseSequence(node, restricted, 1).apply(world);
             }
             world.threads.runBackgroundTasks();
@@ -79,7 +80,7 @@ final class PublisherSteps {
         }
     }
 
-    private static CommitOutcome send(MessageVpn vpn, String publisherId, long sequence) {
+    private static CommitOutcome send(VpnSpi vpn, String publisherId, long sequence) {
         return vpn.commit(WorkUnit.publishing(Send.unrouted()
                 .publisher(new PublisherStamp(publisherId, sequence))
                 .build()));

@@ -1,19 +1,20 @@
 package io.reprise.broker.engine.simulation;
 
-import io.reprise.broker.model.consumer.Receiver;
+import io.reprise.broker.engine.fixture.Consumers;
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.spi.consumer.CreditReceiver;
 
 /** Presents each pushed message at once. */
 class PushedClient extends ReceiverClient {
-    private final Receiver receiver;
+    private final CreditReceiver receiver;
 
     PushedClient(int slot, Binding binding) {
         super(slot, binding);
-        receiver = Receiver.open(binding.vpn, binding.flow, executor(), this);
+        receiver = Consumers.openReceiver(binding.vpn, binding.flow, executor(), this);
     }
 
     @Override
-    Receiver receiver() {
+    CreditReceiver receiver() {
         return receiver;
     }
 

@@ -1,15 +1,14 @@
 package io.reprise.broker.engine.simulation;
 
-import io.reprise.broker.model.consumer.DeliveryHandler;
+import io.reprise.broker.engine.fixture.QuietHandler;
 import io.reprise.broker.model.consumer.Outcome;
-import io.reprise.broker.model.consumer.Receiver;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import java.util.Queue;
 
-/** A client to which a {@link Receiver} pushes messages. */
-abstract class ReceiverClient extends Client implements DeliveryHandler {
+/** A client to which a {@link CreditReceiver} pushes messages. */
+abstract class ReceiverClient extends Client implements QuietHandler {
     ReceiverClient(int slot, Binding binding) {
         super(slot, binding);
     }
@@ -18,7 +17,7 @@ abstract class ReceiverClient extends Client implements DeliveryHandler {
         super(slot, binding, tasks);
     }
 
-    abstract Receiver receiver();
+    abstract CreditReceiver receiver();
 
     @Override
     void addCredit(int messages) {
@@ -42,16 +41,6 @@ abstract class ReceiverClient extends Client implements DeliveryHandler {
     final void releaseAndRequestAnother(Delivery delivery) {
         receiver().settle(delivery.token(), Outcome.RELEASE);
         receiver().addCredit(1);
-    }
-
-    @Override
-    public void onEnd(FlowEnd end) {
-        // {@link Conservation} reads the reason from the flow.
-    }
-
-    @Override
-    public void onError(RuntimeException cause) {
-        throw cause;
     }
 
     @Override

@@ -66,7 +66,7 @@ record RecoverAll(long seed) implements Step {
         }
         List.copyOf(world.clients.values()).forEach(client -> ConsumerSteps.close(world, client));
         world.awaitEngine();
-        Recoveries recoveries = world.deployment.spi(1).replay().recoveries(Caller.management(Broker.DEFAULT_VPN));
+        Recoveries recoveries = world.deployment.broker(1).replay().recoveries(Caller.management(Broker.DEFAULT_VPN));
         RecoveryOptions options = new RecoveryOptions(true, false, true, 0, batchSize());
         RecoveryRequest request = new RecoveryRequest(
                 POINT,
@@ -99,7 +99,7 @@ record RecoverAll(long seed) implements Step {
     /** The recovery of an application's point stops it on each node, asks each for a start, and waits for the last of them. It leaves a queue out. */
     private static void restartApplication(World world, Recoveries recoveries, EndpointNames endpoints) {
         List<TestApplications> servers = Stream.of(0, 1)
-                .map(world.deployment::spi)
+                .map(world.deployment::broker)
                 .map(TestApplications::of)
                 .distinct()
                 .toList();
@@ -138,7 +138,7 @@ record RecoverAll(long seed) implements Step {
         ErrorCode refusal = null;
         try {
             world.deployment
-                    .spi(1)
+                    .broker(1)
                     .replay()
                     .recoveries(Caller.vpnManagement(Broker.DEFAULT_VPN))
                     .begin(request);
@@ -206,7 +206,7 @@ record RecoverAll(long seed) implements Step {
     /** Returns the index at which each committed transaction began. */
     private NavigableSet<Integer> redo(World world, List<Work> expected) {
         NavigableSet<Integer> batchStarts = new TreeSet<>();
-        BrokerSpi owner = world.deployment.spi(world.deployment.ownerNode());
+        BrokerSpi owner = world.deployment.broker(world.deployment.ownerNode());
         VpnSpi vpn = owner.vpn(Broker.DEFAULT_VPN);
         Map<EndpointLedger, ConsumerFlow> flows = new LinkedHashMap<>();
         Map<ConsumerSession, EndpointLedger> sessions = new LinkedHashMap<>();

@@ -1,8 +1,10 @@
 package io.reprise.broker.engine.simulation;
 
-import io.reprise.broker.model.consumer.Receiver;
-import io.reprise.broker.model.consumer.RemoteReceiver;
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.spi.consumer.ConnectionEnd;
+import io.reprise.broker.model.spi.consumer.CreditReceiver;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.NetworkReceiver;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +16,7 @@ final class RemoteClient extends ReceiverClient {
     /** The result of the last drain. */
     int unusedCredit;
 
-    private final RemoteReceiver receiver;
+    private final NetworkReceiver receiver;
 
     RemoteClient(int slot, Binding binding, SharedConnection connection) {
         super(slot, binding, connection.tasks);
@@ -28,7 +30,7 @@ final class RemoteClient extends ReceiverClient {
     }
 
     @Override
-    Receiver receiver() {
+    CreditReceiver receiver() {
         return receiver;
     }
 
@@ -45,11 +47,6 @@ final class RemoteClient extends ReceiverClient {
     @Override
     public void onDelivery(Delivery delivery) {
         received(delivery);
-    }
-
-    @Override
-    public void onDrained(int unused) {
-        unusedCredit = unused;
     }
 
     @Override
@@ -70,7 +67,7 @@ final class RemoteClient extends ReceiverClient {
         unsettledDeliveries.stream()
                 .filter(open -> open.delivery.token() == delivery.token())
                 .forEach(open -> open.copy.enlistedStep = binding.endpoint.ledger.step());
-        return receiver.enlist(delivery.token());
+        return receiver.apply(delivery.token(), DeliveryAction.ENLIST);
     }
 
     /**
@@ -108,7 +105,7 @@ final class RemoteClient extends ReceiverClient {
     void close() {
         connection.links.remove(this);
         if (connection.links.isEmpty()) {
-            connection.remote.close();
+            connection.remote.end(ConnectionEnd.CLOSED);
         } else {
             receiver.close();
         }

@@ -92,7 +92,7 @@ final class RemoteSteps {
                 link.connection.mayHaveTimedOut |= hasProbe;
                 int credit = link.credit;
                 link.unusedCredit = -1;
-                link.receiver().drain();
+                link.receiver().drain(unused -> link.unusedCredit = unused);
                 world.runUntilIdle();
                 Violation.check(
                         link.unusedCredit == link.credit && (!mustGetOne || link.credit < credit),

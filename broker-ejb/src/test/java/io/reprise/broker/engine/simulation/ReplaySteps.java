@@ -1,14 +1,16 @@
 package io.reprise.broker.engine.simulation;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
+
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.management.ReplayLogSettings;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.LoggedMessage;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +20,7 @@ import java.util.stream.Stream;
 final class ReplaySteps {
     private ReplaySteps() {}
 
-    static void createLog(VpnAdministration vpn) {
+    static void createLog(AdministrationSpi vpn) {
         vpn.createReplayLog(World.REPLAY_LOG, logSettings(true));
         vpn.addReplayLogFilter(World.REPLAY_LOG, TopicFilter.of(Send.LOGGED_TOPICS));
     }
@@ -65,7 +67,7 @@ final class ReplaySteps {
                     ratePerSecond,
                     selection.text,
                     keepBacklog);
-            ReplayPreview dryRun = world.administration().replays().preview(endpoint.kind(), name, request);
+            ReplayPreview dryRun = world.replay().preview(MANAGEMENT, endpoint.kind(), name, request);
             long held =
                     world.monitor().endpointStatistics(endpoint.kind(), name).totalMsgCount();
             Violation.check(
@@ -75,7 +77,7 @@ final class ReplaySteps {
                     dryRun,
                     held,
                     name);
-            world.administration().replays().start(endpoint.kind(), name, request);
+            world.replay().start(MANAGEMENT, endpoint.kind(), name, request);
             List<ConfirmedMessage> selected =
                     log.subList(from, to).stream().filter(selection::selects).toList();
             ReplayLedger.start(endpoint, selected, ratePerSecond, keepBacklog);
@@ -102,9 +104,12 @@ final class ReplaySteps {
                 ReplicationGroupMsgId unknown =
                         new ReplicationGroupMsgId(world.monitor().vpn().origin() + 1, 1);
                 try {
-                    world.administration()
-                            .replays()
-                            .start(endpoint.kind(), name, ReplayRequest.from(new ReplayStart.AfterMessage(unknown)));
+                    world.replay()
+                            .start(
+                                    MANAGEMENT,
+                                    endpoint.kind(),
+                                    name,
+                                    ReplayRequest.from(new ReplayStart.AfterMessage(unknown)));
                 } catch (BrokerException e) {
                     return;
                 }
@@ -149,7 +154,7 @@ final class ReplaySteps {
                     .endpoint(name)
                     .filter(endpoint -> endpoint.replay != null)
                     .ifPresent(endpoint -> {
-                        world.administration().replays().cancel(endpoint.kind(), name);
+                        world.replay().cancel(MANAGEMENT, endpoint.kind(), name);
                         ReplayLedger.fail(endpoint);
                     });
         }

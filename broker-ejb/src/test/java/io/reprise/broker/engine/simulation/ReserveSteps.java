@@ -1,24 +1,24 @@
 package io.reprise.broker.engine.simulation;
 
+import static io.reprise.broker.engine.fixture.Consumers.takeNow;
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static io.reprise.broker.model.endpoint.EndpointKind.TOPIC_ENDPOINT;
 
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.room.VpnUsage;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.MessageVpn;
 
 /** The steps of a neighbour trace that may use the VPN's reserve, except for its last tenth. */
 final class ReserveSteps {
@@ -38,19 +38,20 @@ final class ReserveSteps {
 
         @Override
         public void apply(World world) {
-            MessageVpn vpn = world.deployment.owner().vpn(Broker.DEFAULT_VPN);
-            try (Flow flow = vpn.bind(new BindRequest(QUEUE, source, "forwarder"))) {
-                DeliverySession session = flow.openSession();
+            TestClient client = TestClient.of(world.deployment.owner());
+            try (ConsumerFlow flow = client.bind(new BindRequest(QUEUE, source, "forwarder"))) {
+                ConsumerSession session = flow.openSession();
                 // The mark of a presented delivery may get an entry of its own, which would make the heap in use depend
                 // on timing.
-                for (Delivery next = session.takeNow(); next != null; next = session.takeNow()) {
+                for (Delivery next = takeNow(session); next != null; next = takeNow(session)) {
                     Message result = Message.to(TopicName.of(target))
                             .bytes(new byte[next.message().body().length + ADDED_BYTES])
                             .property("JMSXGroupID", "k")
                             .build();
-                    if (vpn.commit(WorkUnit.acknowledging(next).publish(result)) instanceof Rejected rejected) {
+                    if (client.vpn().commit(WorkUnit.acknowledging(next).publish(result))
+                            instanceof Rejected rejected) {
                         Violation.check(mayRefuse(rejected, usage(world)), "backlog not passed on", "%s", rejected);
-                        vpn.commit(WorkUnit.acknowledging(next)).orThrow(); // or it would hold up its group
+                        client.vpn().commit(WorkUnit.acknowledging(next)).orThrow(); // or it would hold up its group
                         return;
                     }
                 }
@@ -71,15 +72,16 @@ final class ReserveSteps {
 
         @Override
         public void apply(World world) {
-            VpnAdministration administration = world.administration();
+            AdministrationSpi administration = world.administration();
             administration.createEndpoint(
                     TOPIC_ENDPOINT, NAME, EndpointSettings.clientCreated(TOPIC_ENDPOINT), TestVpn.filters(NAME));
-            MessageVpn vpn = world.connect(0, false);
+            TestClient client = world.connect(0, false);
             Message message = TestVpn.message(NAME, "x".repeat(MESSAGE_BYTES - NAME.length()));
             long room =
                     Math.min(RESERVE_BYTES, LAST_TENTH_FROM_BYTES - usage(world).sizeBytes());
             int confirmed = 0;
-            while (confirmed < room / MESSAGE_BYTES && vpn.commit(WorkUnit.publishing(message)) instanceof Stored) {
+            while (confirmed < room / MESSAGE_BYTES
+                    && client.vpn().commit(WorkUnit.publishing(message)) instanceof Stored) {
                 confirmed++;
             }
             world.awaitEngine();

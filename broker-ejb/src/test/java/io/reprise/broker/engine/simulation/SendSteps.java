@@ -4,7 +4,7 @@ import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.VpnSpi;
 import java.util.List;
 import java.util.Set;
 
@@ -22,7 +22,7 @@ final class SendSteps {
         @Override
         public void apply(World world) {
             Transaction transaction = new Transaction(world, sends, List.of());
-            CommitOutcome outcome = world.connect(node, restricted).commit(transaction.unit);
+            CommitOutcome outcome = world.connect(node, restricted).vpn().commit(transaction.unit);
             if (transaction.isStored(outcome, restricted)) {
                 transaction.committed(outcome.orThrow());
             }
@@ -53,6 +53,7 @@ final class SendSteps {
                 world.deployment.store().refuseNextAppend("refused by the simulation");
             }
             CommitOutcome outcome = world.connect(node, restricted)
+                    .vpn()
                     .commit(WorkUnit.sending(transaction.unit.publishes().get(0)));
             world.awaitEngine();
 
@@ -79,12 +80,12 @@ final class SendSteps {
                 new Publish(node, false, List.of(send)).apply(world);
                 return;
             }
-            resendStored(world, world.connect(node, false), List.of(send));
+            resendStored(world, world.connect(node, false).vpn(), List.of(send));
         }
     }
 
     /** Sends stored messages again. The broker must confirm them without storing them. */
-    static void resendStored(World world, MessageVpn vpn, List<Send> sends) {
+    static void resendStored(World world, VpnSpi vpn, List<Send> sends) {
         sends.forEach(send -> world.ledger.resent.add(send.number()));
         CommitOutcome outcome = vpn.commit(new Transaction(world, sends, List.of()).unit);
         Violation.check(
@@ -193,7 +194,7 @@ final class SendSteps {
             if (transaction == null) {
                 return;
             }
-            MessageVpn vpn = world.connect(node, false);
+            VpnSpi vpn = world.connect(node, false).vpn();
             if (commit) {
                 transaction.committed(
                         vpn.commitPrepared(Transaction.xid(branch)).orThrow());

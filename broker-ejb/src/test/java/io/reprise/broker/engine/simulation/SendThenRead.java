@@ -1,19 +1,22 @@
 package io.reprise.broker.engine.simulation;
 
+import static io.reprise.broker.engine.fixture.Consumers.takeNow;
+
+import io.reprise.broker.engine.fixture.Consumers;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.SteadySender;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -67,42 +70,42 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
 
     @Override
     public void apply(World world) {
-        MessageVpn vpn = world.connect(node, false);
-        try (TemporaryEndpoint queue = vpn.createTemporary(new TemporaryRequest.Queue())) {
+        TestClient client = world.connect(node, false);
+        try (TemporaryEndpoint queue = client.createTemporary(new TemporaryRequest.Queue())) {
             Message message = messageTo(queue.name());
             boolean mustEnd =
                     reader.name().endsWith("BESIDE_SENDER") || reader.name().endsWith("BACK");
             world.deployment.store().slowAppends(mustEnd ? SLOWER_DISK : SLOW_DISK);
             for (int i = 0; i < messages; i++) {
-                vpn.commit(WorkUnit.sending(message)).orThrow();
+                client.vpn().commit(WorkUnit.sending(message)).orThrow();
             }
-            long seen = read(vpn, queue.name(), message);
+            long seen = read(client, queue.name(), message);
             world.deployment.store().slowAppends(Duration.ZERO);
             Violation.check(
                     seen == messages, "visibility of sends", "%s saw %d of %d messages", reader, seen, messages);
         }
     }
 
-    private long read(MessageVpn vpn, String queue, Message message) {
+    private long read(TestClient client, String queue, Message message) {
         return switch (reader) {
-            case POLL -> receive(vpn, queue, Duration.ZERO);
-            case SHORT_RECEIVE -> receive(vpn, queue, Duration.ofNanos(1));
-            case POLL_BESIDE_SENDER -> pollBesideSender(vpn, queue, message, false);
-            case BATCHES_BESIDE_SENDER -> pollBesideSender(vpn, queue, message, true);
-            case ROUNDS_BESIDE_SENDER -> pollInRounds(vpn, queue);
-            case WORKER_BESIDE_SENDER -> pollBetweenSteps(vpn, queue, message);
-            case POLL_AND_SEND_BACK -> pollAndSendBack(vpn, queue, Runnable::run);
-            case POLL_AND_HAND_BACK -> pollAndSendBack(vpn, queue, task -> new Thread(task).start());
-            case BROWSER -> count(vpn.browse(EndpointKind.QUEUE, queue, "")::next);
+            case POLL -> receive(client, queue, Duration.ZERO);
+            case SHORT_RECEIVE -> receive(client, queue, Duration.ofNanos(1));
+            case POLL_BESIDE_SENDER -> pollBesideSender(client, queue, message, false);
+            case BATCHES_BESIDE_SENDER -> pollBesideSender(client, queue, message, true);
+            case ROUNDS_BESIDE_SENDER -> pollInRounds(client, queue);
+            case WORKER_BESIDE_SENDER -> pollBetweenSteps(client, queue, message);
+            case POLL_AND_SEND_BACK -> pollAndSendBack(client, queue, Runnable::run);
+            case POLL_AND_HAND_BACK -> pollAndSendBack(client, queue, task -> new Thread(task).start());
+            case BROWSER -> count(client.browse(EndpointKind.QUEUE, queue, "")::next);
             case STATISTICS ->
-                vpn.endpoints().endpointStatistics(EndpointKind.QUEUE, queue).totalMsgCount();
-            case PURGE -> vpn.endpoints().purge(EndpointKind.QUEUE, queue);
+                client.endpoints().endpointStatistics(EndpointKind.QUEUE, queue).totalMsgCount();
+            case PURGE -> client.endpoints().purge(EndpointKind.QUEUE, queue);
         };
     }
 
-    private static long receive(MessageVpn vpn, String queue, Duration timeout) {
-        try (Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, queue, "reader"));
-                DeliverySession session = flow.openSession()) {
+    private static long receive(TestClient client, String queue, Duration timeout) {
+        try (ConsumerFlow flow = client.bind(new BindRequest(EndpointKind.QUEUE, queue, "reader"));
+                ConsumerSession session = flow.openSession()) {
             return count(() -> session.take(timeout));
         }
     }
@@ -112,16 +115,16 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
      *
      * @param inBatches whether the loop goes on after a null, until a whole batch is empty
      */
-    private long pollBesideSender(MessageVpn vpn, String queue, Message message, boolean inBatches) {
+    private long pollBesideSender(TestClient client, String queue, Message message, boolean inBatches) {
         AtomicInteger returned = new AtomicInteger(messages);
         SteadySender sender = new SteadySender(SLOW_DISK, STEADY_SENDS, index -> {
-            vpn.commit(WorkUnit.sending(message)).orThrow();
+            client.vpn().commit(WorkUnit.sending(message)).orThrow();
             returned.incrementAndGet();
         });
         AtomicLong missing = new AtomicLong();
         boolean hasEnded = sender.outlasts(() -> {
-            try (Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, queue, "reader"));
-                    DeliverySession session = flow.openSession()) {
+            try (ConsumerFlow flow = client.bind(new BindRequest(EndpointKind.QUEUE, queue, "reader"));
+                    ConsumerSession session = flow.openSession()) {
                 missing.set(returned.get());
                 long batch;
                 do {
@@ -138,18 +141,21 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
      * Another thread sends to further queues in turn, too slowly for any one of them to keep a loop going. The rounds of polls must end, and this thread
      * must then still see its own sends.
      */
-    private long pollInRounds(MessageVpn vpn, String queue) {
-        List<TemporaryEndpoint> others = Stream.generate(() -> vpn.createTemporary(new TemporaryRequest.Queue()))
+    private long pollInRounds(TestClient client, String queue) {
+        List<TemporaryEndpoint> others = Stream.generate(() -> client.createTemporary(new TemporaryRequest.Queue()))
                 .limit(QUEUES_IN_A_ROUND)
                 .toList();
-        List<Flow> flows = Stream.concat(Stream.of(queue), others.stream().map(TemporaryEndpoint::name))
-                .map(name -> vpn.bind(new BindRequest(EndpointKind.QUEUE, name, "reader")))
+        List<ConsumerFlow> flows = Stream.concat(
+                        Stream.of(queue), others.stream().map(TemporaryEndpoint::name))
+                .map(name -> client.bind(new BindRequest(EndpointKind.QUEUE, name, "reader")))
                 .toList();
-        List<DeliverySession> sessions = flows.stream().map(Flow::openSession).toList();
+        List<ConsumerSession> sessions =
+                flows.stream().map(ConsumerFlow::openSession).toList();
         SteadySender sender = new SteadySender(
                 SLOWER_DISK.dividedBy(4),
                 STEADY_SENDS,
-                index -> vpn.commit(WorkUnit.sending(
+                index -> client.vpn()
+                        .commit(WorkUnit.sending(
                                 messageTo(others.get(index % others.size()).name())))
                         .orThrow());
         AtomicLong seen = new AtomicLong();
@@ -158,51 +164,54 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
             do {
                 round = sessions.stream()
                         .skip(1)
-                        .map(DeliverySession::takeNow)
+                        .map(Consumers::takeNow)
                         .filter(Objects::nonNull)
                         .count();
             } while (round > 0);
-            vpn.commit(WorkUnit.sending(messageTo(queue))).orThrow();
-            seen.set(count(sessions.get(0)::takeNow) - 1);
+            client.vpn().commit(WorkUnit.sending(messageTo(queue))).orThrow();
+            seen.set(count(() -> takeNow(sessions.get(0))) - 1);
         });
-        flows.forEach(Flow::close);
+        flows.forEach(ConsumerFlow::close);
         others.forEach(TemporaryEndpoint::close);
         Violation.check(hasEnded, "end of a loop of polls", "it went on for %d sends", STEADY_SENDS);
         return seen.get();
     }
 
     /** A worker must not wait for every single send of another thread, and must then still see several sends in a row. It acknowledges each message. */
-    private long pollBetweenSteps(MessageVpn vpn, String queue, Message message) {
-        try (Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, queue, "reader"));
-                DeliverySession session = flow.openSession()) {
-            long seen = count(session::takeNow);
+    private long pollBetweenSteps(TestClient client, String queue, Message message) {
+        try (ConsumerFlow flow = client.bind(new BindRequest(EndpointKind.QUEUE, queue, "reader"));
+                ConsumerSession session = flow.openSession()) {
+            long seen = count(() -> takeNow(session));
             int waits = 0;
             do {
                 Violation.check(waits++ < MAX_WORKER_WAITS, "work between polls", "each poll waited for its send");
-                sendOnOtherThread(vpn, message, 1);
-            } while (session.takeNow() != null);
-            InMemoryCluster.soon().until(() -> session.takeNow() != null);
+                sendOnOtherThread(client, message, 1);
+            } while (takeNow(session) != null);
+            InMemoryCluster.soon().until(() -> takeNow(session) != null);
 
-            sendOnOtherThread(vpn, message, 2);
-            Delivery first = session.takeNow();
+            sendOnOtherThread(client, message, 2);
+            Delivery first = takeNow(session);
             if (first != null) {
-                vpn.commit(WorkUnit.acknowledging(first)).orThrow();
+                client.vpn().commit(WorkUnit.acknowledging(first)).orThrow();
             }
-            return seen - (first == null || session.takeNow() == null ? 1 : 0);
+            return seen - (first == null || takeNow(session) == null ? 1 : 0);
         }
     }
 
     /** The loop gets its own messages, and keeps sending a changed one back on the given thread. It must end. */
-    private long pollAndSendBack(MessageVpn vpn, String queue, Executor sender) {
-        try (Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, queue, "reader"));
-                DeliverySession session = flow.openSession()) {
+    private long pollAndSendBack(TestClient client, String queue, Executor sender) {
+        try (ConsumerFlow flow = client.bind(new BindRequest(EndpointKind.QUEUE, queue, "reader"));
+                ConsumerSession session = flow.openSession()) {
             int rounds = 0;
-            while (session.takeNow() != null) {
+            while (takeNow(session) != null) {
                 Violation.check(++rounds < MAX_SENT_BACK, "end of a loop of polls", "it got what it sent back");
                 if (rounds >= messages) {
                     Message changed = messageTo(queue).withBody(new byte[rounds]);
                     CompletableFuture.runAsync(
-                                    () -> vpn.commit(WorkUnit.sending(changed)).orThrow(), sender)
+                                    () -> client.vpn()
+                                            .commit(WorkUnit.sending(changed))
+                                            .orThrow(),
+                                    sender)
                             .join();
                 }
             }
@@ -210,9 +219,10 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
         }
     }
 
-    private static void sendOnOtherThread(MessageVpn vpn, Message message, int times) {
+    private static void sendOnOtherThread(TestClient client, Message message, int times) {
         CompletableFuture.runAsync(() -> IntStream.range(0, times)
-                        .forEach(i -> vpn.commit(WorkUnit.sending(message)).orThrow()))
+                        .forEach(i ->
+                                client.vpn().commit(WorkUnit.sending(message)).orThrow()))
                 .join();
     }
 

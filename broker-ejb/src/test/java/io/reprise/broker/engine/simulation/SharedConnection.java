@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.simulation;
 
-import io.reprise.broker.model.consumer.RemoteConnection;
+import io.reprise.broker.model.spi.consumer.ConnectionEnd;
+import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -8,9 +9,9 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
-/** A {@link RemoteConnection} and the clients that are its links. */
+/** A {@link NetworkReceivers} and the clients that are its links. */
 final class SharedConnection {
-    final RemoteConnection remote;
+    final NetworkReceivers remote;
     final List<RemoteClient> links = new ArrayList<>();
 
     /** When the connection last had no open delivery. No pause began earlier. */
@@ -58,7 +59,7 @@ final class SharedConnection {
         List<OpenDelivery> enlisted =
                 accepted.stream().filter(open -> !open.isVoid()).toList();
         enlisted.forEach(open -> open.client.enlist(open.delivery));
-        remote.lost();
+        remote.end(ConnectionEnd.LOST);
         enlisted.forEach(OpenDelivery::failed);
         links.forEach(link -> link.lost(enlisted.isEmpty()));
         return List.copyOf(links);

@@ -74,6 +74,7 @@ class SimulationTest {
     })
     void aBacklogDrainsFromEachLimit(int bodyBytes, String limit, String fate) {
         Step isAtLimit = world -> assertThatThrownBy(world.connect(0, false)
+                        .vpn()
                         .commit(WorkUnit.publishing(TestVpn.message("a", "x".repeat(5_000))))::orThrow)
                 .hasMessageContaining(limit);
         List<Step> steps = new ArrayList<>(List.of(

@@ -8,7 +8,6 @@ import io.reprise.broker.engine.store.InMemoryVpnCatalog;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.engine.vpn.EngineInternals;
-import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.HealthCheck;
@@ -35,7 +34,7 @@ final class SingleServer implements Deployment {
     }
 
     @Override
-    public BrokerSpi spi(int node) {
+    public BrokerSpi broker(int node) {
         return engine;
     }
 
@@ -45,8 +44,8 @@ final class SingleServer implements Deployment {
     }
 
     @Override
-    public Broker owner() {
-        return new BrokerAdapter(engine);
+    public BrokerSpi owner() {
+        return engine;
     }
 
     @Override

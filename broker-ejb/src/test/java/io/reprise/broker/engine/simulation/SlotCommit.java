@@ -47,7 +47,7 @@ record SlotCommit(Ending ending, int slot, int acks, List<Send> sends) implement
 
     private void run(World world, int node, Transaction work, List<OpenDelivery> held) {
         InMemorySlots table = world.deployment.store().slotTable();
-        SlotLease lease = world.deployment.spi(node).vpn(Broker.DEFAULT_VPN).leaseSlot(work.unit);
+        SlotLease lease = world.deployment.broker(node).vpn(Broker.DEFAULT_VPN).leaseSlot(work.unit);
         if (ending == Ending.CRASH_BEFORE_WRITE) {
             held.forEach(OpenDelivery::perhapsFailed);
             crash(world);
@@ -96,7 +96,7 @@ record SlotCommit(Ending ending, int slot, int acks, List<Send> sends) implement
 
     static CommitOutcome complete(World world, int node, SlotLease lease) {
         return world.deployment
-                .spi(node)
+                .broker(node)
                 .vpn(Broker.DEFAULT_VPN)
                 .completeSlot(lease.id(), true)
                 .await();

@@ -45,7 +45,7 @@ record SlotHandover(int slot, int acks, List<Send> sends, int distance, boolean 
 
     private void run(World world, int node, Transaction work, List<OpenDelivery> held) {
         InMemorySlots table = world.deployment.store().slotTable();
-        SlotLease lease = world.deployment.spi(node).vpn(Broker.DEFAULT_VPN).leaseSlot(work.unit);
+        SlotLease lease = world.deployment.broker(node).vpn(Broker.DEFAULT_VPN).leaseSlot(work.unit);
         Violation.check(table.write(lease), "fence", "%s could not write its slot", this);
         work.prepared();
 

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.store.InMemoryVpnStore.Call;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
@@ -8,7 +9,6 @@ import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -46,9 +46,10 @@ final class StorageSteps {
                 world.threads.runBackgroundTasks();
             }
             world.deployment.store().failAlways(Call.DELETE_UPLOADS, true);
-            MessageVpn vpn = world.connect(0, false);
-            try (TemporaryEndpoint queue = vpn.createTemporary(new TemporaryRequest.Queue())) {
-                vpn.commit(WorkUnit.publishing(Message.to(TopicName.of(TopicName.QUEUE_PREFIX + queue.name()))
+            TestClient client = world.connect(0, false);
+            try (TemporaryEndpoint queue = client.createTemporary(new TemporaryRequest.Queue())) {
+                client.vpn()
+                        .commit(WorkUnit.publishing(Message.to(TopicName.of(TopicName.QUEUE_PREFIX + queue.name()))
                                 .bytes(new byte[GARBAGE_BYTES])
                                 .build()))
                         .orThrow();
@@ -76,6 +77,7 @@ final class StorageSteps {
             int owner = world.deployment.ownerNode();
             int witness = (owner + 1) % ThreeNodes.SIZE;
             world.connect(witness, false)
+                    .vpn()
                     .commit(WorkUnit.publishing(Send.unrouted().build()))
                     .orThrow();
             world.deployment.store().loseLastEntry();

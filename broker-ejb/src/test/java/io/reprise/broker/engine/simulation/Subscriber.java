@@ -96,6 +96,7 @@ final class Subscriber {
         mirror = TableClient.mirror(
                 SubscriberTables.newTable(Rules.MIRROR),
                 (after, ready) -> world.connect(request.node(), request.restricted())
+                        .vpn()
                         .live()
                         .mirror(new MirrorRequest(filters, after, Duration.ZERO, 2, "mirror"), ready));
     }
@@ -139,7 +140,7 @@ final class Subscriber {
                 100_000_000,
                 toString());
         subscription =
-                world.connect(request.node(), request.restricted()).live().subscribe(live, () -> {});
+                world.connect(request.node(), request.restricted()).vpn().live().subscribe(live, () -> {});
     }
 
     /** Stops expecting the messages that were published before the current subscription. */

@@ -4,7 +4,6 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.management.ReplayLogSettings;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.object.ObjectKind;
@@ -12,6 +11,7 @@ import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.object.ObjectView;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeValues;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import java.util.Map;
 import java.util.Optional;
 
@@ -20,7 +20,7 @@ sealed interface Target {
     AttributeList table();
 
     /** Returns empty if the object does not exist. */
-    Optional<AttributeValues> read(VpnAdministration vpn);
+    Optional<AttributeValues> read(AdministrationSpi vpn);
 
     /** Changes the settings, on the broker and then in the ledger. */
     void write(World world, AttributeValues values);
@@ -36,7 +36,7 @@ sealed interface Target {
         }
 
         @Override
-        public Optional<AttributeValues> read(VpnAdministration vpn) {
+        public Optional<AttributeValues> read(AdministrationSpi vpn) {
             return Optional.of(vpn.vpn().settings().values());
         }
 
@@ -53,7 +53,7 @@ sealed interface Target {
         }
 
         @Override
-        public Optional<AttributeValues> read(VpnAdministration vpn) {
+        public Optional<AttributeValues> read(AdministrationSpi vpn) {
             return vpn.replayLogView().map(log -> log.settings().values());
         }
 
@@ -74,7 +74,7 @@ sealed interface Target {
         }
 
         @Override
-        public Optional<AttributeValues> read(VpnAdministration vpn) {
+        public Optional<AttributeValues> read(AdministrationSpi vpn) {
             return vpn.endpoint(kind(), name)
                     .map(endpoint -> endpoint.settings().values());
         }
@@ -111,7 +111,7 @@ sealed interface Target {
         }
 
         @Override
-        public Optional<AttributeValues> read(VpnAdministration vpn) {
+        public Optional<AttributeValues> read(AdministrationSpi vpn) {
             return vpn.objects().find(name).map(ObjectView::values);
         }
 

@@ -3,8 +3,8 @@ package io.reprise.broker.engine.simulation;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.MessageVpn;
 
 /** Checks that something temporary exists until its last owner closes it or loses its link, or the ownership epoch ends. */
 final class TemporaryLifetimes implements Invariant {
@@ -22,7 +22,7 @@ final class TemporaryLifetimes implements Invariant {
     }
 
     private static boolean exists(World world, TemporaryDestination temporary) {
-        MessageVpn vpn = world.deployment.owner().vpn(Broker.DEFAULT_VPN);
+        VpnSpi vpn = world.deployment.owner().vpn(Broker.DEFAULT_VPN);
         try {
             if (temporary.kind() == TemporaryDestination.Kind.TOPIC) {
                 vpn.requirePublish(temporary.message(0));

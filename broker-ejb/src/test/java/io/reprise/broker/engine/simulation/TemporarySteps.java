@@ -1,19 +1,20 @@
 package io.reprise.broker.engine.simulation;
 
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.simulation.TemporaryDestination.Kind;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Browse;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.vpn.Caller;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -85,9 +86,10 @@ final class TemporarySteps {
             if (temporary == null) {
                 return;
             }
-            MessageVpn creator =
+            TestClient creator =
                     world.connect(temporary.node(), temporary.kind().isPrivate());
-            MessageVpn other = world.deployment.broker(node).vpn(Broker.DEFAULT_VPN, World.OTHER_IDENTITY);
+            TestClient other = TestClient.of(
+                    world.deployment.broker(node), Caller.client(Broker.DEFAULT_VPN, World.OTHER_IDENTITY));
             switch (temporary.kind()) {
                 case QUEUE -> useQueue(temporary, creator, other);
                 case TOPIC -> useTopic(temporary, creator, other);
@@ -96,7 +98,7 @@ final class TemporarySteps {
             }
         }
 
-        private void useQueue(TemporaryDestination queue, MessageVpn creator, MessageVpn other) {
+        private void useQueue(TemporaryDestination queue, TestClient creator, TestClient other) {
             send(other, queue, number);
             queue.numbers().add(number);
             checkDenied(queue, () -> bind(other, queue.handle()).close());
@@ -104,7 +106,7 @@ final class TemporarySteps {
             checkContent(creator, queue.handle(), queue.numbers());
         }
 
-        private void useTopic(TemporaryDestination topic, MessageVpn creator, MessageVpn other) {
+        private void useTopic(TemporaryDestination topic, TestClient creator, TestClient other) {
             TemporaryRequest request = new TemporaryRequest.Subscription(TopicFilter.of(topic.topic()), "");
             checkDenied(topic, () -> other.createTemporary(request).close());
             try (TemporaryEndpoint subscription = creator.createTemporary(request)) {
@@ -114,7 +116,7 @@ final class TemporarySteps {
             }
         }
 
-        private void useSubscription(TemporaryDestination subscription, MessageVpn creator, MessageVpn sender) {
+        private void useSubscription(TemporaryDestination subscription, TestClient creator, TestClient sender) {
             send(sender, subscription, -number);
             send(sender, subscription, number);
             subscription.numbers().add(number);
@@ -122,33 +124,33 @@ final class TemporarySteps {
         }
     }
 
-    private static void send(MessageVpn vpn, TemporaryDestination temporary, int number) {
-        CommitOutcome outcome = vpn.commit(WorkUnit.publishing(temporary.message(number)));
+    private static void send(TestClient client, TemporaryDestination temporary, int number) {
+        CommitOutcome outcome = client.vpn().commit(WorkUnit.publishing(temporary.message(number)));
         Violation.check(outcome instanceof CommitOutcome.Stored, "temporary send", "%s: %s", temporary, outcome);
     }
 
     /** A message for a deleted destination is refused, but does not fail a transaction. */
     private static void sendLate(World world, TemporaryDestination deleted) {
-        MessageVpn vpn = world.deployment.owner().vpn(Broker.DEFAULT_VPN);
-        CommitOutcome alone = vpn.commit(WorkUnit.publishing(deleted.message(0)));
+        TestClient client = TestClient.of(world.deployment.owner());
+        CommitOutcome alone = client.vpn().commit(WorkUnit.publishing(deleted.message(0)));
         Violation.check(alone instanceof CommitOutcome.Rejected, "late send", "%s: %s", deleted, alone);
         CommitOutcome transacted =
-                vpn.commit(WorkUnit.publishing(deleted.message(0)).transacted());
+                client.vpn().commit(WorkUnit.publishing(deleted.message(0)).transacted());
         Violation.check(transacted instanceof CommitOutcome.Stored, "late commit", "%s: %s", deleted, transacted);
     }
 
-    private static void checkContent(MessageVpn creator, TemporaryEndpoint endpoint, List<Integer> numbers) {
+    private static void checkContent(TestClient creator, TemporaryEndpoint endpoint, List<Integer> numbers) {
         bind(creator, endpoint).close();
         List<Integer> shown = browse(creator, endpoint);
         Violation.check(shown.equals(numbers), "temporary content", "%s instead of %s", shown, numbers);
     }
 
-    private static Flow bind(MessageVpn vpn, TemporaryEndpoint endpoint) {
-        return vpn.bind(new BindRequest(endpoint.kind(), endpoint.name(), "reader"));
+    private static ConsumerFlow bind(TestClient client, TemporaryEndpoint endpoint) {
+        return client.bind(new BindRequest(endpoint.kind(), endpoint.name(), "reader"));
     }
 
-    private static List<Integer> browse(MessageVpn vpn, TemporaryEndpoint endpoint) {
-        Browse browse = vpn.browse(endpoint.kind(), endpoint.name(), "");
+    private static List<Integer> browse(TestClient client, TemporaryEndpoint endpoint) {
+        Browse browse = client.browse(endpoint.kind(), endpoint.name(), "");
         return Stream.generate(browse::next)
                 .takeWhile(Objects::nonNull)
                 .map(stored -> Send.numberOf(stored.message()))

@@ -6,7 +6,6 @@ import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.vpn.EngineInternals;
-import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.Broker;
@@ -33,7 +32,7 @@ final class ThreeNodes implements Deployment {
     }
 
     @Override
-    public BrokerSpi spi(int node) {
+    public BrokerSpi broker(int node) {
         return cluster.node(node).broker();
     }
 
@@ -43,8 +42,8 @@ final class ThreeNodes implements Deployment {
     }
 
     @Override
-    public Broker owner() {
-        return new BrokerAdapter(owner.engine());
+    public BrokerSpi owner() {
+        return owner.engine();
     }
 
     @Override

@@ -41,7 +41,7 @@ final class TransferSteps {
     }
 
     static Transfers transfers(World world) {
-        return world.deployment.spi(1).routing().transfers(Broker.DEFAULT_VPN);
+        return world.deployment.broker(1).routing().transfers(Broker.DEFAULT_VPN);
     }
 
     static EndpointKey key(AuditedEndpoint endpoint) {
@@ -171,7 +171,7 @@ final class TransferSteps {
 
         private void submit(World world, AuditedEndpoint endpoint, CommitTicket ticket) {
             long nowMillis = world.ledger.nowMillis();
-            VpnSpi vpn = world.deployment.spi(1).vpn(Broker.DEFAULT_VPN);
+            VpnSpi vpn = world.deployment.broker(1).vpn(Broker.DEFAULT_VPN);
             List<ImportedMessage> messages = batch(world, endpoint).stream()
                     .map(send -> new ImportedMessage(
                             BodyUpload.complete(vpn, WorkUnit.publishing(send.build(nowMillis)))
@@ -199,7 +199,7 @@ final class TransferSteps {
                     confirm(world, endpoint, commitNo);
                 }
             });
-            CommitOutcome outcome = world.connect(1, false).commit(WorkUnit.resolving(ticket));
+            CommitOutcome outcome = world.connect(1, false).vpn().commit(WorkUnit.resolving(ticket));
             Violation.check(
                     written.get() ? outcome instanceof CommitOutcome.Stored : outcome instanceof CommitOutcome.Rejected,
                     "resolved outcome",

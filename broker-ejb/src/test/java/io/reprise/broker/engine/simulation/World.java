@@ -1,15 +1,17 @@
 package io.reprise.broker.engine.simulation;
 
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
-import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.Replay;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +54,7 @@ final class World implements AutoCloseable {
         UnaryOperator<TestSettings> settings = defaults -> Deployment.settings(defaults)
                 .withBacklogMemoryBytes(mode.hasNeighbours() ? NeighbourSteps.BACKLOG_MEMORY_BYTES : 0);
         deployment = mode.clustered() ? new ThreeNodes(threads, settings) : new SingleServer(threads, settings);
-        VpnAdministration vpn = administration();
+        AdministrationSpi vpn = administration();
         ReplaySteps.createLog(vpn);
         createEndpoint(EndpointKind.QUEUE, Ledger.PARK, Map.of("deadMsgQueue", ""), List.of());
         createEndpoint(EndpointKind.QUEUE, Ledger.DEAD, Map.of("deadMsgQueue", Ledger.PARK), List.of());
@@ -72,19 +74,24 @@ final class World implements AutoCloseable {
     }
 
     /** Node 0 is the owner at first, and reaches it over a link after a handover. */
-    VpnAdministration administration() {
+    AdministrationSpi administration() {
         return deployment.broker(0).administration(Broker.DEFAULT_VPN);
     }
 
     /** Reads the broker's state without adding traffic to the links. */
-    VpnAdministration monitor() {
+    AdministrationSpi monitor() {
         return deployment.owner().administration(Broker.DEFAULT_VPN);
     }
 
     /** @param restricted whether the access rules of {@link #USER} apply */
-    MessageVpn connect(int node, boolean restricted) {
-        Broker broker = deployment.broker(node);
-        return restricted ? broker.vpn(Broker.DEFAULT_VPN, IDENTITY) : broker.vpn(Broker.DEFAULT_VPN);
+    TestClient connect(int node, boolean restricted) {
+        return TestClient.of(
+                deployment.broker(node),
+                restricted ? Caller.client(Broker.DEFAULT_VPN, IDENTITY) : TestClient.MANAGEMENT);
+    }
+
+    Replay replay() {
+        return deployment.broker(0).replay();
     }
 
     /** Returns an upper bound on the space that prepared transactions have reserved in the replay log. */

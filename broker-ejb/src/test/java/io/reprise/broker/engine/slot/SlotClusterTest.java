@@ -90,8 +90,7 @@ class SlotClusterTest {
     }
 
     private static Delivery next(InMemoryCluster.Node node) {
-        return TestVpn.next(node.vpn()
-                .bind(new BindRequest(EndpointKind.QUEUE, "q", "bean"))
-                .openSession());
+        return TestVpn.next(
+                node.bind(new BindRequest(EndpointKind.QUEUE, "q", "bean")).openSession());
     }
 }

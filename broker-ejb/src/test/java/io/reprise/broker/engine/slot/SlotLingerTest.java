@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.SlotLease;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,7 +29,7 @@ class SlotLingerTest {
 
     @Test
     void slotsThatNobodyAwaitsAreReadTogether() {
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         commit(lease("q", session));
         broker.clock.advance(Duration.ofMillis(30));
         commit(lease("q", session));
@@ -45,7 +45,7 @@ class SlotLingerTest {
     void aSlotThatHoldsBackOtherMessagesShortensTheWait() {
         broker.createQueue(
                 "limited", TestVpn.queue().with(EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 1L), "limited");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         commit(lease("q", session));
         lease("q", session); // The last open lease would end the wait at once.
         commit(lease("limited", broker.consume("limited")));
@@ -57,7 +57,7 @@ class SlotLingerTest {
 
     @Test
     void manyEndedSlotsAreReadAtOnceSoThatThePoolDoesNotRunOut() {
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
 
         for (int i = 0; i < SlotPool.MAX_SLOTS / 8; i++) {
             commit(lease("q", session));
@@ -66,15 +66,15 @@ class SlotLingerTest {
         awaitEmpty("q");
     }
 
-    private SlotLease lease(String queue, DeliverySession session) {
+    private SlotLease lease(String queue, ConsumerSession session) {
         broker.publish(TestVpn.message(queue, "in")).orThrow();
-        return broker.spi().leaseSlot(WorkUnit.acknowledging(TestVpn.next(session)));
+        return broker.vpn.leaseSlot(WorkUnit.acknowledging(TestVpn.next(session)));
     }
 
     private void commit(SlotLease lease) {
         assertThat(broker.rows().slotTable().write(lease)).isTrue();
         broker.rows().slotTable().commit(lease);
-        broker.spi().completeSlot(lease.id(), false);
+        broker.vpn.completeSlot(lease.id(), false);
     }
 
     private void awaitEmpty(String queue) {

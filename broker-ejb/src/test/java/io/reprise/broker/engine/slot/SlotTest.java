@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.slot;
 
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,8 +13,6 @@ import io.reprise.broker.engine.store.InMemoryVpnStore.Call;
 import io.reprise.broker.engine.store.InMemoryVpnStore.Fault;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.message.Message;
@@ -21,11 +20,13 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
-import io.reprise.broker.model.replay.Replays;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Replay;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
@@ -40,7 +41,7 @@ class SlotTest extends ReceiverFixture {
     private static final String VPN = Broker.DEFAULT_VPN;
 
     @SuppressWarnings("NullAway.Init")
-    private DeliverySession session;
+    private ConsumerSession session;
 
     private VpnSpi vpn() {
         return broker.broker().vpn(VPN);
@@ -157,7 +158,7 @@ class SlotTest extends ReceiverFixture {
         }
         assertThat(complete(lease)).isInstanceOf(CommitOutcome.Unknown.class);
         publish("q", "other");
-        DeliverySession next = bind("q").openSession();
+        ConsumerSession next = bind("q").openSession();
         Delivery other = TestVpn.next(next);
         assertThat(TestVpn.text(other)).isEqualTo("other");
         broker.vpn().commit(WorkUnit.acknowledging(other)).orThrow();
@@ -218,7 +219,7 @@ class SlotTest extends ReceiverFixture {
         set(order.attribute, order.value);
         ReplayLogs.enable(broker.administration());
         List.of("first", "second", "third").forEach(this::publishInOneGroup);
-        Flow flow = bind("q");
+        ConsumerFlow flow = bind("q");
         session = flow.openSession();
         SlotLease lease =
                 vpn().leaseSlot(WorkUnit.acknowledging(TestVpn.next(session)).acknowledge(TestVpn.next(session)));
@@ -249,7 +250,7 @@ class SlotTest extends ReceiverFixture {
         broker.vpn().commit(WorkUnit.publishing(message)).orThrow();
     }
 
-    private void apply(Change change, Flow flow) {
+    private void apply(Change change, ConsumerFlow flow) {
         if (change == Change.NONE) {
             return;
         }
@@ -258,9 +259,9 @@ class SlotTest extends ReceiverFixture {
         if (change == Change.NEW_OWNER) {
             broker.reopen(VPN);
         } else if (change == Change.CANCELLED_REPLAY) {
-            Replays replays = broker.administration().replays();
-            replays.start(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
-            replays.cancel(EndpointKind.QUEUE, "q");
+            Replay replays = broker.replay();
+            replays.start(MANAGEMENT, EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+            replays.cancel(MANAGEMENT, EndpointKind.QUEUE, "q");
         }
         session = bind("q").openSession();
     }
@@ -297,13 +298,14 @@ class SlotTest extends ReceiverFixture {
         ReplayLogs.enable(broker.administration());
         SlotLease lease = lease();
         table().write(lease);
-        Replays replays = broker.administration().replays();
+        Replay replays = broker.replay();
         ReplayRequest all = ReplayRequest.from(new ReplayStart.Beginning());
         if (cancelled) {
-            replays.start(EndpointKind.QUEUE, "q", all);
-            replays.cancel(EndpointKind.QUEUE, "q");
+            replays.start(MANAGEMENT, EndpointKind.QUEUE, "q", all);
+            replays.cancel(MANAGEMENT, EndpointKind.QUEUE, "q");
         } else {
-            replays.start(EndpointKind.QUEUE, "q", new ReplayRequest(all.from(), all.to(), 0, "unset = 1", true));
+            replays.start(
+                    MANAGEMENT, EndpointKind.QUEUE, "q", new ReplayRequest(all.from(), all.to(), 0, "unset = 1", true));
         }
         publish("q", "other");
         Delivery other = TestVpn.next(session);

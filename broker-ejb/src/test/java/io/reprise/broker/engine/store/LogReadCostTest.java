@@ -1,16 +1,16 @@
 package io.reprise.broker.engine.store;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.BrokerNode;
+import io.reprise.broker.engine.fixture.Consumers;
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.fixture.TestBroker;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.it.process.FaultyProxy;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.management.ReplayLogSettings;
@@ -22,6 +22,8 @@ import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.search.MessageSearch;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.testing.NeedsOwnDatabase;
 import io.reprise.broker.model.testing.Seeds;
 import io.reprise.broker.model.topic.TopicFilter;
@@ -124,7 +126,7 @@ class LogReadCostTest {
 
     @Test
     void aSparseReplayReadsHeadsInLargePages() throws Exception {
-        broker.administration.replays().start(EndpointKind.QUEUE, "rare", WHOLE_LOG);
+        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, "rare", WHOLE_LOG);
 
         assertThat(receive("rare", 1, ORDERS / ORDERS_PER_RARE_ONE))
                 .containsExactly("c500", "c1500", "c2500", "c3500", "c4500", "c5500");
@@ -133,7 +135,7 @@ class LogReadCostTest {
 
     @Test
     void aDenseReplayToManySessionsReadsEachMessageOnce() throws Exception {
-        broker.administration.replays().start(EndpointKind.QUEUE, "all", WHOLE_LOG);
+        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, "all", WHOLE_LOG);
 
         assertThat(receive("all", SESSIONS, ORDERS)).doesNotHaveDuplicates();
         assertCostBelow(600, 1_800);
@@ -147,7 +149,7 @@ class LogReadCostTest {
 
     @Test
     void aDryRunReadsHeadsInLargePages() {
-        ReplayPreview preview = broker.administration.replays().preview(EndpointKind.QUEUE, "previewed", WHOLE_LOG);
+        ReplayPreview preview = broker.replay().preview(MANAGEMENT, EndpointKind.QUEUE, "previewed", WHOLE_LOG);
 
         assertThat(preview.matchingMsgs()).isEqualTo(ORDERS / ORDERS_PER_RARE_ONE);
         assertCostBelow(50, 250);
@@ -182,12 +184,12 @@ class LogReadCostTest {
 
     /** Returns the correlation ids. Nothing is acknowledged, because that would add commits to the count. */
     private List<String> receive(String queue, int sessions, int messages) throws Exception {
-        Flow flow = broker.vpn.bind(new BindRequest(EndpointKind.QUEUE, queue, "test"));
+        ConsumerFlow flow = broker.bind(new BindRequest(EndpointKind.QUEUE, queue, "test"));
         List<String> received = Collections.synchronizedList(new ArrayList<>());
         Callable<Boolean> consumer = () -> {
-            DeliverySession session = flow.openSession();
+            ConsumerSession session = flow.openSession();
             while (received.size() < messages && !Thread.currentThread().isInterrupted()) {
-                Delivery delivery = session.receive(Duration.ofMillis(50));
+                Delivery delivery = Consumers.receive(session, Duration.ofMillis(50));
                 if (delivery != null) {
                     received.add(String.valueOf(delivery.message().correlationId()));
                 }

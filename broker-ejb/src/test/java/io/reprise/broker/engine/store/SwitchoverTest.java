@@ -7,10 +7,10 @@ import io.reprise.broker.engine.cluster.InMemoryNetwork;
 import io.reprise.broker.engine.fixture.BrokerNode;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.store.ServerCheck;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.HealthCheck;
@@ -58,7 +58,7 @@ class SwitchoverTest {
 
     private static void switchWhileSending(ReplicatedPair pair, BrokerNode node) {
         long origin = origin(node);
-        DeliverySession session = node.consume();
+        ConsumerSession session = node.consume();
         for (int round = 0; round < SWITCHOVERS; round++) {
             List<String> texts = IntStream.range(round * SENDS, (round + 1) * SENDS)
                     .mapToObj(String::valueOf)
@@ -169,7 +169,7 @@ class SwitchoverTest {
 
     private BrokerNode join(ReplicatedPair pair) {
         BrokerNode node = new BrokerNode(pair.url(), network, "other");
-        soon().untilAsserted(() -> assertThat(node.api().health()).allMatch(HealthCheck::up));
+        soon().untilAsserted(() -> assertThat(node.broker().health()).allMatch(HealthCheck::up));
         return node;
     }
 

@@ -49,7 +49,7 @@ class TemporaryQueueStatementsTest {
     }
 
     private static void receiveOneReply(TestBroker broker) {
-        try (TemporaryEndpoint replies = broker.vpn.createTemporary(new TemporaryRequest.Queue())) {
+        try (TemporaryEndpoint replies = broker.createTemporary(new TemporaryRequest.Queue())) {
             broker.vpn
                     .commit(WorkUnit.publishing(TestVpn.message(TopicName.QUEUE_PREFIX + replies.name(), "reply")))
                     .orThrow();

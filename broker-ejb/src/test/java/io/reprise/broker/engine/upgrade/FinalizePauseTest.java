@@ -12,12 +12,12 @@ import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.engine.store.UpgradePolicy;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.engine.vpn.EngineThreads;
-import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.ThreadPools;
 import io.reprise.broker.model.spi.UpgradeSpi;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
@@ -46,8 +46,8 @@ class FinalizePauseTest {
             EngineThreads.start(pools),
             EngineSettings.defaults("bench"),
             InstantSource.system());
-    private final Broker api = new BrokerAdapter(broker);
-    private final MessageVpn vpn = api.vpn(Broker.DEFAULT_VPN);
+    private final BrokerSpi api = broker;
+    private final VpnSpi vpn = api.vpn(Broker.DEFAULT_VPN);
 
     @AfterEach
     void stop() {

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -69,9 +70,9 @@ class BacklogRecorderTest {
         ReplayLogs.enable(broker);
         broker.createQueue("q", TestVpn.queue(), "t");
         IntStream.range(0, 100).forEach(n -> publish("t"));
-        broker.administration
-                .replays()
+        broker.replay()
                 .start(
+                        MANAGEMENT,
                         EndpointKind.QUEUE,
                         "q",
                         new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 1, "", false));

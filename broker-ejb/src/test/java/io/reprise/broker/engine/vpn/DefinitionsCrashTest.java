@@ -49,9 +49,9 @@ class DefinitionsCrashTest {
             assertThat(broker.administration.endpoint(EndpointKind.QUEUE, "second"))
                     .isPresent();
             assertThat(broker.broker.vpnNames()).containsExactly("default", "zz");
-            assertThat(broker.api.administration("zz").vpn().settings().maxSpoolBytes())
+            assertThat(broker.broker.administration("zz").vpn().settings().maxSpoolBytes())
                     .isEqualTo(7_000_000);
-            assertThat(broker.api.administration("zz").endpoint(EndpointKind.QUEUE, "third"))
+            assertThat(broker.broker.administration("zz").endpoint(EndpointKind.QUEUE, "third"))
                     .isEmpty();
 
             ImportPlan secondPlan = importAgain(broker);

@@ -352,7 +352,7 @@ class DefinitionsRoundTripTest {
 
     @Test
     void temporaryEndpointsAreNotExported() {
-        broker.vpn.createTemporary(new TemporaryRequest.Queue());
+        broker.createTemporary(new TemporaryRequest.Queue());
 
         assertThat(text(exported())).doesNotContain("#TEMP");
     }

@@ -302,7 +302,7 @@ class DefinitionsTest {
                         .with(ReplayLogAttributes.MAX_SPOOL_USAGE, 5L)
                         .with(ReplayLogAttributes.INGRESS_ENABLED, true));
         broker.publish("t", "m");
-        var temporary = broker.vpn.createTemporary(new TemporaryRequest.Queue());
+        var temporary = broker.createTemporary(new TemporaryRequest.Queue());
 
         ImportPlan refused = importDocument(",'replayLogs':[{'replayLogName':'other'}]", PRUNE);
         assertThat(problems(refused))

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.model.testing.Waits.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,8 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.reprise.broker.engine.fixture.TestBroker;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
@@ -24,6 +23,9 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.LoggedMessage;
 import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.model.replay.ReplayLogStatus;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicName;
 import java.lang.reflect.Array;
 import java.nio.charset.StandardCharsets;
@@ -57,8 +59,8 @@ class EngineBrokerTest {
         return new String(delivery.message().body(), StandardCharsets.UTF_8);
     }
 
-    private static Delivery next(DeliverySession session) {
-        return Objects.requireNonNull(session.receive(SOON), "no message came");
+    private static Delivery next(ConsumerSession session) {
+        return Objects.requireNonNull(receive(session, SOON), "no message came");
     }
 
     private void acknowledge(Delivery delivery) {
@@ -94,7 +96,7 @@ class EngineBrokerTest {
     @Test
     void deliversMessagesInOrderAndRemovesAcknowledgedOnes() {
         broker.createQueue("orders", "orders/>");
-        DeliverySession session = broker.consume("orders");
+        ConsumerSession session = broker.consume("orders");
 
         publish("orders/1", "one");
         publish("elsewhere", "no");
@@ -117,18 +119,18 @@ class EngineBrokerTest {
         for (int i = 0; i < 20; i++) {
             publish("orders/x", "m" + i);
         }
-        DeliverySession session = broker.consume("orders");
+        ConsumerSession session = broker.consume("orders");
         for (int i = 0; i < 5; i++) {
             acknowledge(next(session));
         }
 
         broker = broker.restarted();
 
-        DeliverySession again = broker.consume("orders");
+        ConsumerSession again = broker.consume("orders");
         for (int i = 5; i < 20; i++) {
             assertThat(text(next(again))).isEqualTo("m" + i);
         }
-        assertThat(again.receive(NOW)).isNull();
+        assertThat(receive(again, NOW)).isNull();
     }
 
     /** Makes enough commits to fill a block of the log's index, which a checkpoint stores as one row. */
@@ -161,15 +163,15 @@ class EngineBrokerTest {
         broker.createQueue("orders", "orders/>");
         publish("orders/1", "one");
         publish("orders/2", "two");
-        DeliverySession session = broker.consume("orders");
+        ConsumerSession session = broker.consume("orders");
 
-        session.release(next(session));
+        session.apply(next(session), DeliveryAction.FAIL);
 
         Delivery again = awaitMessage(session, "one");
         assertThat(again.deliveryCount()).isEqualTo(2);
         assertThat(again.redelivered()).isTrue();
-        session.release(again);
-        session.release(awaitMessage(session, "one"));
+        session.apply(again, DeliveryAction.FAIL);
+        session.apply(awaitMessage(session, "one"), DeliveryAction.FAIL);
         broker = broker.restarted();
         Delivery afterRestart = awaitMessage(broker.consume("orders"), "one");
         assertThat(afterRestart.deliveryCount()).isEqualTo(4);
@@ -181,15 +183,15 @@ class EngineBrokerTest {
         for (int i = 0; i < 5; i++) {
             publish("orders/x", "m" + i);
         }
-        DeliverySession session = broker.consume("orders");
+        ConsumerSession session = broker.consume("orders");
 
         for (int attempt = 1; attempt <= 20; attempt++) {
             Delivery first = next(session);
             Delivery second = next(session);
             assertThat(text(first) + text(second)).isEqualTo("m0m1");
             assertThat(first.deliveryCount()).isEqualTo(attempt);
-            session.release(second);
-            session.release(first);
+            session.apply(second, DeliveryAction.FAIL);
+            session.apply(first, DeliveryAction.FAIL);
         }
     }
 
@@ -200,8 +202,8 @@ class EngineBrokerTest {
             publish("orders/x", "m" + i);
         }
         for (int attempt = 1; attempt <= 20; attempt++) {
-            Flow flow = broker.vpn.bind(new BindRequest(EndpointKind.QUEUE, "orders", "test"));
-            DeliverySession session = flow.openSession();
+            ConsumerFlow flow = broker.bind(new BindRequest(EndpointKind.QUEUE, "orders", "test"));
+            ConsumerSession session = flow.openSession();
             assertThat(text(next(session)) + text(next(session))).isEqualTo("m0m1");
             flow.close();
             session.close();
@@ -211,18 +213,18 @@ class EngineBrokerTest {
     @Test
     void failuresInOneSessionDoNotBlockOtherSessionsOfTheFlow() {
         broker.createQueue("orders", "orders/>");
-        Flow flow = broker.vpn.bind(new BindRequest(EndpointKind.QUEUE, "orders", "test"));
-        DeliverySession failing = flow.openSession();
-        DeliverySession other = flow.openSession();
+        ConsumerFlow flow = broker.bind(new BindRequest(EndpointKind.QUEUE, "orders", "test"));
+        ConsumerSession failing = flow.openSession();
+        ConsumerSession other = flow.openSession();
         for (int i = 0; i < 200; i++) {
             publish("orders/x", "m" + i);
         }
         Set<String> seen = new HashSet<>();
 
         while (seen.size() < 200) {
-            Delivery failed = failing.receive(NOW);
+            Delivery failed = receive(failing, NOW);
             if (failed != null) {
-                failing.release(failed);
+                failing.apply(failed, DeliveryAction.FAIL);
             }
             Delivery done = next(other);
             seen.add(text(done));
@@ -236,13 +238,13 @@ class EngineBrokerTest {
      * Returns the next delivery with the given text. Other messages that arrive first are returned to the queue
      * uncounted.
      */
-    private static Delivery awaitMessage(DeliverySession session, String text) {
+    private static Delivery awaitMessage(ConsumerSession session, String text) {
         while (true) {
             Delivery delivery = next(session);
             if (text(delivery).equals(text)) {
                 return delivery;
             }
-            session.giveBack(delivery);
+            session.apply(delivery, DeliveryAction.RELEASE);
         }
     }
 
@@ -297,7 +299,7 @@ class EngineBrokerTest {
         broker.createQueue("in", "in");
         broker.createQueue("out", settings().with(EndpointAttributes.MAX_MSG_SIZE, 10L), "out");
         publish("in", "a");
-        DeliverySession session = broker.consume("in");
+        ConsumerSession session = broker.consume("in");
         Delivery received = next(session);
 
         CommitOutcome refused = broker.vpn.commit(new WorkUnit()
@@ -335,7 +337,7 @@ class EngineBrokerTest {
         broker = broker.restarted();
 
         assertThat(broker.vpn.preparedBranches()).hasSize(1);
-        assertThat(broker.consume("in").receive(NOW)).isNull();
+        assertThat(receive(broker.consume("in"), NOW)).isNull();
         assertThat(statistics("out").reservedMsgCount()).isEqualTo(1);
         broker.vpn.commitPrepared(branch).orThrow();
         assertThat(text(next(broker.consume("out")))).isEqualTo("b");
@@ -348,7 +350,7 @@ class EngineBrokerTest {
     void rollbackOfAPreparedBranchCountsTheDeliveryAttempt() {
         broker.createQueue("in", "in");
         publish("in", "a");
-        DeliverySession session = broker.consume("in");
+        ConsumerSession session = broker.consume("in");
         BranchId branch = new BranchId(1, new byte[] {1}, new byte[] {2});
         broker.vpn.prepare(branch, WorkUnit.acknowledging(next(session))).orThrow();
 
@@ -393,12 +395,12 @@ class EngineBrokerTest {
         broker.createQueue("q", "q");
         publish("q", "1");
         publish("q", "2");
-        var active = broker.vpn.bind(new BindRequest(EndpointKind.QUEUE, "q", "a"));
-        var standby = broker.vpn.bind(new BindRequest(EndpointKind.QUEUE, "q", "b"));
-        DeliverySession first = active.openSession();
-        DeliverySession second = standby.openSession();
+        var active = broker.bind(new BindRequest(EndpointKind.QUEUE, "q", "a"));
+        var standby = broker.bind(new BindRequest(EndpointKind.QUEUE, "q", "b"));
+        ConsumerSession first = active.openSession();
+        ConsumerSession second = standby.openSession();
         assertThat(text(next(first))).isEqualTo("1");
-        assertThat(second.receive(NOW)).isNull();
+        assertThat(receive(second, NOW)).isNull();
 
         first.close();
         active.close();
@@ -426,7 +428,7 @@ class EngineBrokerTest {
                     Message.to(TopicName.of("q")).text("m" + i).build()));
         }
         publish("q", "last");
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery inFlight = next(session);
 
         long purged = broker.administration.purge(EndpointKind.QUEUE, "q");

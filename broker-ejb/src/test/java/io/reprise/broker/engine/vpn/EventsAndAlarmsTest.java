@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.vpn;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.engine.vpn.TestVpn.NOW;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
@@ -9,7 +11,6 @@ import static org.awaitility.Awaitility.await;
 import io.reprise.broker.engine.fixture.ReplayLogFixture;
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.owner.OwnerDirectory;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -20,6 +21,8 @@ import io.reprise.broker.model.management.VpnStatistics;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.management.EventCode;
 import io.reprise.broker.model.topic.TopicName;
@@ -53,8 +56,8 @@ class EventsAndAlarmsTest {
     }
 
     private void failNext(String queue) {
-        DeliverySession session = broker.consume(queue);
-        session.release(next(session));
+        ConsumerSession session = broker.consume(queue);
+        session.apply(next(session), DeliveryAction.FAIL);
         session.close();
         broker.awaitCommitter();
     }
@@ -90,7 +93,7 @@ class EventsAndAlarmsTest {
         broker.change("q", EndpointAttributes.MAX_REDELIVERY, 2L);
         assertThat(count(EventCode.REDELIVERY_LIMIT_LOWERED)).isZero();
 
-        assertThat(broker.consume("q").receive(NOW)).isNull();
+        assertThat(receive(broker.consume("q"), NOW)).isNull();
 
         assertThat(count(EventCode.REDELIVERY_LIMIT_LOWERED)).isEqualTo(1);
         assertThat(count(EventCode.MESSAGE_DEAD_LETTERED)).isEqualTo(1);
@@ -103,7 +106,7 @@ class EventsAndAlarmsTest {
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "dead", -1);
         broker.publish("q", "m");
         failNext("q");
-        broker.consume("q").receive(NOW);
+        receive(broker.consume("q"), NOW);
         broker.awaitCommitter();
 
         alarmMonitor.runOnce();
@@ -165,7 +168,7 @@ class EventsAndAlarmsTest {
         broker.publish("p", "waits");
         failNext("q");
         failNext("p");
-        DeliverySession session = broker.consume(DMQ);
+        ConsumerSession session = broker.consume(DMQ);
         next(session);
 
         VpnStatistics before = broker.administration.statistics();
@@ -204,11 +207,11 @@ class EventsAndAlarmsTest {
         broker.publish("t", "a");
         ReplayRequest all = ReplayRequest.from(new ReplayStart.Beginning());
 
-        broker.administration.replays().start(EndpointKind.QUEUE, "q", all);
+        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, "q", all);
         assertThat(count(EventCode.REPLAY_STARTED)).isEqualTo(1);
         assertThat(count(EventCode.REPLAY_COMPLETED)).isZero();
 
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         broker.acknowledge(next(session));
         await().untilAsserted(
                         () -> assertThat(count(EventCode.REPLAY_COMPLETED)).isEqualTo(1));
@@ -221,9 +224,9 @@ class EventsAndAlarmsTest {
         broker.createQueue("q", "t");
         broker.publish("t", "a");
         ReplayRequest all = ReplayRequest.from(new ReplayStart.Beginning());
-        broker.administration.replays().start(EndpointKind.QUEUE, "q", all);
+        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, "q", all);
 
-        broker.administration.replays().start(EndpointKind.QUEUE, "q", all);
+        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, "q", all);
 
         assertThat(count(EventCode.REPLAY_STARTED)).isEqualTo(2);
         assertThat(count(EventCode.REPLAY_FAILED)).isEqualTo(1);

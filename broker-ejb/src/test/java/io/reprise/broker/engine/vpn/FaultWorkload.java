@@ -1,19 +1,21 @@
 package io.reprise.broker.engine.vpn;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
+
 import io.reprise.broker.engine.fixture.BrokerNode;
 import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.vpn.FaultLedger.Event;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -131,7 +133,7 @@ final class FaultWorkload {
 
     /** Forwards until the queue is empty, every third message in two phases. */
     void forward() {
-        MessageVpn vpn = node.vpn();
+        VpnSpi vpn = node.vpn();
         vpn.preparedBranches().forEach(branch -> vpn.commitPrepared(branch).orThrow());
         drain(BrokerNode.QUEUE, delivery -> {
             WorkUnit unit = WorkUnit.acknowledging(delivery).publish(TestVpn.message(OUT, TestVpn.text(delivery)));
@@ -159,9 +161,9 @@ final class FaultWorkload {
     }
 
     private void drain(String queue, Consumer<Delivery> handler) {
-        try (Flow flow = node.vpn().bind(new BindRequest(EndpointKind.QUEUE, queue, "campaign"));
-                DeliverySession session = flow.openSession()) {
-            for (Delivery next = session.receive(IDLE); next != null; next = session.receive(IDLE)) {
+        try (ConsumerFlow flow = node.bind(new BindRequest(EndpointKind.QUEUE, queue, "campaign"));
+                ConsumerSession session = flow.openSession()) {
+            for (Delivery next = receive(session, IDLE); next != null; next = receive(session, IDLE)) {
                 handler.accept(next);
             }
         }

@@ -13,11 +13,12 @@ import io.reprise.broker.model.definition.DefinitionsReader;
 import io.reprise.broker.model.definition.ImportOptions;
 import io.reprise.broker.model.definition.ImportPlan;
 import io.reprise.broker.model.definition.OnConflict;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.topic.TopicName;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -162,8 +163,8 @@ class ImportConsequencesTest {
     @Test
     void countsTheMessagesThatALimitOrATimeToLiveRemoves() {
         broker.createQueue("q", "t");
-        DeliverySession session = broker.consume("q");
-        session.release(broker.publishAndReceive(session, "t", "failed"));
+        ConsumerSession session = broker.consume("q");
+        session.apply(broker.publishAndReceive(session, "t", "failed"), DeliveryAction.FAIL);
         mergeQueue("'respectTtlEnabled':true,'maxTtl':1");
         broker.publish("t", "expires").orThrow();
         mergeQueue("'respectTtlEnabled':false");

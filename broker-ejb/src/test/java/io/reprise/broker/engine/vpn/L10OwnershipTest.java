@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import static io.reprise.broker.engine.fixture.Consumers.receiveNow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.BrokerNode;
@@ -7,9 +8,9 @@ import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.it.process.FaultyProxy;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.vpn.VpnName;
 import java.io.IOException;
 import java.sql.Connection;
@@ -38,7 +39,7 @@ class L10OwnershipTest {
     void anIsolatedOwnerDeliversNothingOnceAStandbyHasTakenOver() throws IOException {
         try (FaultyProxy proxy = new FaultyProxy(server.port(), "unused");
                 BrokerNode owner = new BrokerNode(server.url(schema, proxy.port()), SHORT_LEASE).withQueue()) {
-            DeliverySession session = sessionWithTwoMessages(owner);
+            ConsumerSession session = sessionWithTwoMessages(owner);
             Delivery taken = Objects.requireNonNull(session.take(BrokerNode.TIMEOUT));
 
             proxy.blackHole();
@@ -46,7 +47,7 @@ class L10OwnershipTest {
             try (BrokerNode standby = new BrokerNode(server.url(schema))) {
                 standby.awaitReady();
                 assertThat(session.present(taken)).isFalse();
-                assertThat(session.receiveNow()).isNull();
+                assertThat(receiveNow(session)).isNull();
                 assertThat(owner.isDatabaseUp()).isFalse();
             } finally {
                 proxy.cutAll();
@@ -58,7 +59,7 @@ class L10OwnershipTest {
     void aWaitingConsumerContinuesWhenOwnershipIsConfirmedAgain() throws IOException {
         try (FaultyProxy proxy = new FaultyProxy(server.port(), "unused");
                 BrokerNode owner = new BrokerNode(server.url(schema, proxy.port()), SHORT_LEASE).withQueue()) {
-            DeliverySession session = sessionWithTwoMessages(owner);
+            ConsumerSession session = sessionWithTwoMessages(owner);
             proxy.blackHole();
             owner.awaitAlarm("database-away", "");
             AtomicBoolean woken = new AtomicBoolean();
@@ -75,9 +76,9 @@ class L10OwnershipTest {
      * Consumes the first of three messages. A queue's first delivery needs a commit, so only the other two can be delivered
      * without the database.
      */
-    private static DeliverySession sessionWithTwoMessages(BrokerNode node) {
+    private static ConsumerSession sessionWithTwoMessages(BrokerNode node) {
         List.of("a", "b", "c").forEach(text -> node.publish(text).orThrow());
-        DeliverySession session = node.consume();
+        ConsumerSession session = node.consume();
         node.vpn().commit(WorkUnit.acknowledging(TestVpn.next(session))).orThrow();
         return session;
     }

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.vpn;
 
+import static io.reprise.broker.engine.fixture.Consumers.endReason;
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.engine.vpn.TestVpn.SOON;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.next;
@@ -10,8 +12,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -19,6 +19,8 @@ import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -45,17 +47,17 @@ class L29StopTest {
 
     @Test
     void drainStopsNewDeliveriesAndWaitsForThoseInProgress() throws Exception {
-        Flow flow = broker.bind("q");
-        DeliverySession session = flow.openSession();
+        ConsumerFlow flow = broker.bind("q");
+        ConsumerSession session = flow.openSession();
         Delivery delivery = next(session);
         broker.publish("q", "not presented any more");
         Future<Boolean> draining = broker.inBackground(() -> {
             broker.supervisor.drain(TOO_LATE);
             return true;
         });
-        Awaitility.await().atMost(SOON).until(() -> !flow.endReason().isEmpty());
-        assertThat(flow.endReason()).isEqualTo("broker is stopping");
-        assertThat(session.receive(SOON)).isNull();
+        Awaitility.await().atMost(SOON).until(() -> !endReason(flow).isEmpty());
+        assertThat(endReason(flow)).isEqualTo("broker is stopping");
+        assertThat(receive(session, SOON)).isNull();
         assertThat(draining.isDone()).isFalse();
 
         broker.acknowledge(delivery);
@@ -87,7 +89,7 @@ class L29StopTest {
 
     @Test
     void stopStoresQueuedSettlementsAndRejectsQueuedPublishes() throws Exception {
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         Delivery delivery = next(session);
         ScriptedStore.Gate gate = broker.holdCommitter();
         PendingOutcome publish = broker.vpn.submit(WorkUnit.publishing(message("q", "too late")));

@@ -15,11 +15,11 @@ import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.spi.memory.MemoryUse;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.model.vpn.VpnName;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -54,7 +54,7 @@ class MemoryPressureTest {
         return List.of(TopicFilter.ofDirectSubscriber(filter));
     }
 
-    private static LiveSubscription subscribe(MessageVpn vpn, String filter) {
+    private static LiveSubscription subscribe(VpnSpi vpn, String filter) {
         return vpn.live().subscribe(LiveRequest.of(filters(filter), new LiveStart.Nothing(), filter), () -> {});
     }
 
@@ -66,7 +66,7 @@ class MemoryPressureTest {
     }
 
     /** Publishes to the topics {@code t/0} to {@code t/<topics - 1>} in turn, beside a subscriber that must lose nothing. */
-    private static void publish(MessageVpn vpn, int messages, int topics, DeliveryMode mode, boolean retained) {
+    private static void publish(VpnSpi vpn, int messages, int topics, DeliveryMode mode, boolean retained) {
         try (LiveSubscription healthy = subscribe(vpn, "t/>")) {
             for (int i = 0; i < messages; i++) {
                 Message message = Message.to(TopicName.of("t/" + i % topics))
@@ -84,15 +84,15 @@ class MemoryPressureTest {
         }
     }
 
-    private MessageVpn newVpn(String name) {
+    private VpnSpi newVpn(String name) {
         engine.broker().createVpn(VpnName.of(name), VpnSettings.DEFAULTS);
-        return engine.api().vpn(name);
+        return engine.broker().vpn(name);
     }
 
     @Test
     void slowSubscribersOfAllVpnsLoseDirectMessagesAndGetTheDiscardCount() {
         List<LiveSubscription> slow = new ArrayList<>();
-        for (MessageVpn vpn : List.of(engine.vpn(), newVpn("other"))) {
+        for (VpnSpi vpn : List.of(engine.vpn(), newVpn("other"))) {
             IntStream.range(0, 6).forEach(i -> slow.add(subscribe(vpn, "t/" + i)));
             publish(vpn, 36, 6, DeliveryMode.DIRECT, false);
         }
@@ -153,7 +153,7 @@ class MemoryPressureTest {
 
         until(() -> budget.usedBytes() <= BUDGET_BYTES);
         assertThat(budget.usedBytes(MemoryUse.CACHE)).isPositive();
-        assertThat(engine.api().vpn("vpn0").live().snapshot(TopicName.of("t/0")))
+        assertThat(engine.broker().vpn("vpn0").live().snapshot(TopicName.of("t/0")))
                 .isPresent();
     }
 

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.engine.vpn.TestVpn.filters;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.engine.vpn.TestVpn.queue;
@@ -64,7 +65,7 @@ class MonitoringCostTest {
         List<EndpointView> views = broker.administration.endpoints(EndpointKind.QUEUE, "", 100);
         views.forEach(view -> {
             broker.administration.endpointStatistics(EndpointKind.QUEUE, view.name());
-            broker.administration.replays().status(EndpointKind.QUEUE, view.name());
+            broker.replay().status(MANAGEMENT, EndpointKind.QUEUE, view.name());
         });
         return views.size();
     }
@@ -94,7 +95,7 @@ class MonitoringCostTest {
         metrics.registerVpnStatistics(each -> each.accept("default", broker.administration.statistics()));
         for (int i = 0; i < count; i++) {
             broker.administration.createEndpoint(EndpointKind.QUEUE, "q" + i, queue(), filters("q" + i));
-            broker.vpn.bind(new BindRequest(EndpointKind.QUEUE, "q" + i, "client" + i % 500));
+            broker.bind(new BindRequest(EndpointKind.QUEUE, "q" + i, "client" + i % 500));
         }
     }
 

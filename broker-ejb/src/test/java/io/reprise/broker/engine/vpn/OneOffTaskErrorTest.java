@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -93,9 +94,7 @@ class OneOffTaskErrorTest {
     }
 
     private static void startReplay(InMemoryBroker engine) {
-        engine.administration()
-                .replays()
-                .start(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+        engine.replay().start(MANAGEMENT, EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
     }
 
     private static Instant now(String failingMethod, AtomicBoolean thrown) {

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.vpn;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.model.testing.Waits.SOON;
 
 import io.reprise.broker.engine.commit.CommitCounters;
@@ -8,6 +10,7 @@ import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.deliver.BacklogRefs;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.fixture.ChildJvm;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.EntryCodec;
@@ -15,24 +18,20 @@ import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.it.process.InteractiveProcess;
-import io.reprise.broker.model.compat.AdministrationAdapter;
-import io.reprise.broker.model.compat.RoutingAdapter;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayFailure;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.management.Events;
 import io.reprise.broker.model.store.LogEntry;
-import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -167,28 +166,26 @@ public final class ReplayingProcess implements AutoCloseable {
                 new VpnEvents((nanos, operations, messages, bytes) -> {}, new Events(), "default", Runnable::run));
         vpns.put("default", life);
         life.openNow();
-        VpnAdministration administration = AdministrationAdapter.of(
-                features,
-                "default",
-                new EngineAdministration(
-                        life,
-                        name -> {
-                            throw new BrokerException(ErrorCode.VPN_DOWN, name);
-                        },
-                        features));
-        MessageVpn vpn = new RoutingAdapter(features).connect(Caller.management("default"));
+        AdministrationSpi administration = new EngineAdministration(
+                life,
+                name -> {
+                    throw new BrokerException(ErrorCode.VPN_DOWN, name);
+                },
+                features);
+        TestClient client = TestClient.of(features);
         ReplayState state =
-                administration.replays().status(EndpointKind.QUEUE, QUEUE).state();
+                client.replay().status(MANAGEMENT, EndpointKind.QUEUE, QUEUE).state();
         FileOutputStream events = new FileOutputStream(args[3], true);
         Semaphore publishPermits = new Semaphore(ACKS_PER_PUBLISH);
-        threads.execute(() -> publish(vpn, publishPermits, events));
+        threads.execute(() -> publish(client, publishPermits, events));
         if (Boolean.parseBoolean(args[6]) || !step.isReachableFrom(state)) {
-            administration.replays().start(EndpointKind.QUEUE, QUEUE, ReplayRequest.from(new ReplayStart.Beginning()));
+            client.replay()
+                    .start(MANAGEMENT, EndpointKind.QUEUE, QUEUE, ReplayRequest.from(new ReplayStart.Beginning()));
         }
-        try (DeliverySession session =
-                vpn.bind(new BindRequest(EndpointKind.QUEUE, QUEUE, "child")).openSession()) {
+        try (ConsumerSession session =
+                client.bind(new BindRequest(EndpointKind.QUEUE, QUEUE, "child")).openSession()) {
             for (int done = 1; true; done++) {
-                consume(life.epoch().core(), vpn, Objects.requireNonNull(session.receive(SOON)), events);
+                consume(life.epoch().core(), client, Objects.requireNonNull(receive(session, SOON)), events);
                 System.out.println(ACKNOWLEDGED);
                 System.out.flush();
                 publishPermits.release(done % ACKS_PER_PUBLISH == 0 ? 1 : 0);
@@ -222,24 +219,25 @@ public final class ReplayingProcess implements AutoCloseable {
         new CountDownLatch(1).await();
     }
 
-    private static void publish(MessageVpn vpn, Semaphore publishPermits, FileOutputStream events) {
+    private static void publish(TestClient client, Semaphore publishPermits, FileOutputStream events) {
         while (true) {
             publishPermits.acquireUninterruptibly();
-            publish(vpn, events);
+            publish(client, events);
         }
     }
 
-    public static void publish(MessageVpn vpn, FileOutputStream events) {
-        long msgId = vpn.commit(WorkUnit.publishing(TestVpn.message("t/1", "m")))
+    public static void publish(TestClient client, FileOutputStream events) {
+        long msgId = client.vpn()
+                .commit(WorkUnit.publishing(TestVpn.message("t/1", "m")))
                 .orThrow()
                 .firstMsgId();
         write(events, "P " + msgId);
     }
 
-    public static void consume(VpnCore core, MessageVpn vpn, Delivery delivery, FileOutputStream events) {
+    public static void consume(VpnCore core, TestClient client, Delivery delivery, FileOutputStream events) {
         int generation = BacklogRefs.of(core, delivery).generation();
         write(events, "R " + generation + " " + delivery.msgId() + " " + delivery.deliveryCount());
-        vpn.commit(WorkUnit.acknowledging(delivery)).orThrow();
+        client.vpn().commit(WorkUnit.acknowledging(delivery)).orThrow();
         write(events, "A " + generation + " " + delivery.msgId());
     }
 

@@ -1,20 +1,20 @@
 package io.reprise.broker.engine.vpn;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.model.testing.Waits.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.ExpectsBackgroundError;
 import io.reprise.broker.engine.fixture.TestBroker;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.message.Message;
@@ -23,10 +23,13 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.HealthCheck;
-import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.model.vpn.VpnName;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -128,7 +131,7 @@ class SeveralVpnsTest {
 
     @Test
     void errorForAMissingVpnNamesIt() {
-        assertThatThrownBy(() -> broker.api.vpn("nope"))
+        assertThatThrownBy(() -> broker.broker.vpn("nope"))
                 .isInstanceOf(BrokerException.class)
                 .hasMessage("VPN 'nope' does not exist");
     }
@@ -138,7 +141,7 @@ class SeveralVpnsTest {
         create(ORDERS, VpnSettings.DEFAULTS);
         createQueue(ORDERS, "q", "t");
         createQueue("default", "q", "t");
-        DeliverySession untouched = consume("default", "q");
+        ConsumerSession untouched = consume("default", "q");
         long epoch = administration("default").statistics().epoch();
 
         execute("UPDATE vpn_owner SET epoch = epoch + 1 WHERE vpn = 'orders'");
@@ -204,7 +207,7 @@ class SeveralVpnsTest {
     @Test
     void vpnWithDeadLetteredMessagesCannotBeDeleted() {
         create(ORDERS, VpnSettings.DEFAULTS);
-        MessageVpn vpn = broker.api.vpn(ORDERS);
+        VpnSpi vpn = broker.broker.vpn(ORDERS);
         vpn.commit(WorkUnit.publishing(Message.to(TopicName.queueTopic("#DEAD_MSG_QUEUE"))
                         .text("dead")
                         .build()))
@@ -221,14 +224,14 @@ class SeveralVpnsTest {
         publishWithSequence(ORDERS, 7);
         long origin = queryLong("SELECT origin FROM vpn WHERE name = 'orders'");
         long lastId = administration(ORDERS).statistics().lastMsgId();
-        MessageVpn staleHandle = broker.api.vpn(ORDERS);
+        VpnSpi staleHandle = broker.broker.vpn(ORDERS);
         administration(ORDERS).deleteEndpoint(EndpointKind.QUEUE, "q");
 
         long version = administration(ORDERS).vpn().version();
         broker.broker.deleteVpn(ORDERS, version);
 
         assertThat(broker.broker.vpnNames()).containsExactly("default");
-        assertRefused(() -> broker.api.vpn(ORDERS), ErrorCode.NOT_FOUND);
+        assertRefused(() -> broker.broker.vpn(ORDERS), ErrorCode.NOT_FOUND);
         assertRefused(
                 () -> staleHandle
                         .commit(WorkUnit.publishing(message("t", "late")))
@@ -285,13 +288,13 @@ class SeveralVpnsTest {
                 .orElseThrow();
     }
 
-    private VpnAdministration create(String vpn, VpnSettings settings) {
+    private AdministrationSpi create(String vpn, VpnSettings settings) {
         broker.broker.createVpn(VpnName.of(vpn), settings);
         return administration(vpn);
     }
 
-    private VpnAdministration administration(String vpn) {
-        return broker.api.administration(vpn);
+    private AdministrationSpi administration(String vpn) {
+        return broker.broker.administration(vpn);
     }
 
     private void createQueue(String vpn, String name, String filter) {
@@ -308,7 +311,7 @@ class SeveralVpnsTest {
     }
 
     private CommitOutcome publish(String vpn, String topic, String text) {
-        return broker.api.vpn(vpn).commit(WorkUnit.publishing(message(topic, text)));
+        return broker.broker.vpn(vpn).commit(WorkUnit.publishing(message(topic, text)));
     }
 
     private void publishWithSequence(String vpn, long sequence) {
@@ -316,18 +319,17 @@ class SeveralVpnsTest {
                 .publisher(new PublisherStamp("p", sequence))
                 .text("once")
                 .build();
-        broker.api.vpn(vpn).commit(WorkUnit.publishing(message)).orThrow();
+        broker.broker.vpn(vpn).commit(WorkUnit.publishing(message)).orThrow();
     }
 
-    private DeliverySession consume(String vpn, String queue) {
-        return broker.api
-                .vpn(vpn)
+    private ConsumerSession consume(String vpn, String queue) {
+        return TestClient.of(broker.broker, Caller.management(vpn))
                 .bind(new BindRequest(EndpointKind.QUEUE, queue, "test"))
                 .openSession();
     }
 
-    private static Delivery next(DeliverySession session) {
-        return Objects.requireNonNull(session.receive(SOON), "no message came");
+    private static Delivery next(ConsumerSession session) {
+        return Objects.requireNonNull(receive(session, SOON), "no message came");
     }
 
     private static String text(Delivery delivery) {

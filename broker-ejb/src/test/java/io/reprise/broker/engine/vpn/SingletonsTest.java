@@ -9,6 +9,7 @@ import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.fixture.Faults;
 import io.reprise.broker.engine.fixture.ReplayLogFixture;
 import io.reprise.broker.engine.fixture.ScriptedStore;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.redelivery.RedeliveryService;
 import io.reprise.broker.engine.replay.ReplayService;
 import io.reprise.broker.engine.routing.RoutingService;
@@ -16,7 +17,6 @@ import io.reprise.broker.engine.routing.SubscriptionChanges;
 import io.reprise.broker.model.access.AclProfileAttributes;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.access.DefaultAction;
-import io.reprise.broker.model.compat.RoutingAdapter;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
@@ -71,7 +71,7 @@ class SingletonsTest {
 
         new RoutingService().start(host);
 
-        assertThatThrownBy(() -> new RoutingAdapter(host).connect(ALICE).bind(new BindRequest(QUEUE, "q", "c")))
+        assertThatThrownBy(() -> TestClient.of(host, ALICE).bind(new BindRequest(QUEUE, "q", "c")))
                 .hasMessage("The Redelivery singleton has not started");
         assertThatThrownBy(host::replay).hasMessage("The Replay singleton has not started");
     }

@@ -1,12 +1,13 @@
 package io.reprise.broker.engine.vpn;
 
+import static io.reprise.broker.engine.fixture.Consumers.receiveNow;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.engine.vpn.TestVpn.message;
 import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static io.reprise.broker.model.testing.Waits.TOO_LATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.VpnStatistics;
@@ -14,6 +15,7 @@ import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.replay.ReplayStatus;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -65,8 +67,8 @@ class StatisticsTest {
         FutureTask<EndpointStatistics> read =
                 new FutureTask<>(() -> broker.administration.endpointStatistics(EndpointKind.QUEUE, "in"));
         Thread reader = new Thread(read);
-        DeliverySession waiting = broker.consume("out");
-        assertThat(waiting.receiveNow()).isNull();
+        ConsumerSession waiting = broker.consume("out");
+        assertThat(receiveNow(waiting)).isNull();
         waiting.whenAvailable(() -> {});
         broker.backgroundTasks.awaitIdle();
         // The commit thread submits this wake-up halfway through applying the commit: after it has queued the reply,
@@ -113,7 +115,7 @@ class StatisticsTest {
         Future<EndpointStatistics> endpointStatistics =
                 broker.inBackground(() -> broker.administration.endpointStatistics(EndpointKind.QUEUE, "q"));
         Future<ReplayStatus> replay =
-                broker.inBackground(() -> broker.administration.replays().status(EndpointKind.QUEUE, "q"));
+                broker.inBackground(() -> broker.replay().status(MANAGEMENT, EndpointKind.QUEUE, "q"));
 
         assertThat(endpointStatistics.get(SOON_SECONDS, TimeUnit.SECONDS).spooledMsgCount())
                 .isEqualTo(1);

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.vpn;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.model.testing.Waits.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,21 +9,20 @@ import io.reprise.broker.engine.cluster.InMemoryNetwork;
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.fixture.TestBroker;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.store.MariaDbServer;
 import io.reprise.broker.engine.store.VpnCatalog;
-import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.ThreadPools;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.io.BufferedReader;
 import java.lang.management.ClassLoadingMXBean;
 import java.lang.management.ManagementFactory;
@@ -156,13 +156,15 @@ class TakeoverWarmUpTest {
                 OwnedVpn tenure = broker.supervisor(Broker.DEFAULT_VPN).epochOrNull();
                 return tenure != null && tenure.store().epoch() > formerEpoch;
             });
-            MessageVpn vpn = new BrokerAdapter(broker.forClients()).vpn(Broker.DEFAULT_VPN);
-            vpn.commit(WorkUnit.publishing(
+            TestClient client = TestClient.of(broker.forClients());
+            client.vpn()
+                    .commit(WorkUnit.publishing(
                             Message.to(TopicName.of("t")).text("after").build()))
                     .orThrow();
-            try (Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, "q", "test"));
-                    DeliverySession session = flow.openSession()) {
-                vpn.commit(WorkUnit.acknowledging(Objects.requireNonNull(session.receive(SOON))))
+            try (ConsumerFlow flow = client.bind(new BindRequest(EndpointKind.QUEUE, "q", "test"));
+                    ConsumerSession session = flow.openSession()) {
+                client.vpn()
+                        .commit(WorkUnit.acknowledging(Objects.requireNonNull(receive(session, SOON))))
                         .orThrow();
             }
             long loaded = loading.getTotalLoadedClassCount() - classes;

@@ -7,9 +7,11 @@ import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.fixture.BrokerThreads;
+import io.reprise.broker.engine.fixture.Consumers;
 import io.reprise.broker.engine.fixture.ManualScheduler;
 import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.fixture.SettableClock;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.history.HistoryWriter;
 import io.reprise.broker.engine.live.LiveStore;
@@ -23,13 +25,9 @@ import io.reprise.broker.engine.state.StorageUsage;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.model.access.ClientIdentity;
-import io.reprise.broker.model.compat.AdministrationAdapter;
-import io.reprise.broker.model.compat.RoutingAdapter;
 import io.reprise.broker.model.definition.BrokerDefinitions;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointAttribute;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
@@ -37,7 +35,6 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.AlarmView;
 import io.reprise.broker.model.management.EndpointStatistics;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.management.VpnView;
@@ -46,8 +43,12 @@ import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.RoutingSpi;
+import io.reprise.broker.model.spi.Singletons;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.management.Events;
 import io.reprise.broker.model.spi.transfer.Transfers;
@@ -55,8 +56,6 @@ import io.reprise.broker.model.testing.Waits;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
-import io.reprise.broker.model.vpn.Replay;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -83,7 +82,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Unlike the fixtures in {@code engine.fixture}, this one assembles package-private classes, so it has to stay in their
  * package.
  */
-public final class TestVpn implements AutoCloseable {
+public final class TestVpn implements TestClient, AutoCloseable {
     public static final Duration SOON = Waits.SOON;
     public static final Duration NOW = Duration.ZERO;
     private static final BranchId RESERVATION = new BranchId(99, new byte[] {9}, new byte[] {9});
@@ -95,8 +94,8 @@ public final class TestVpn implements AutoCloseable {
     private final BrokerThreads factory = new BrokerThreads("background");
     public final ManualScheduler backgroundTasks = new ManualScheduler(factory);
     final VpnSupervisor supervisor;
-    public final MessageVpn vpn;
-    public final VpnAdministration administration;
+    public final VpnSpi vpn;
+    public final AdministrationSpi administration;
     private final EngineSettings settings;
     private volatile InMemoryVpnStore rows;
     private volatile String openingRefusal = "";
@@ -134,9 +133,8 @@ public final class TestVpn implements AutoCloseable {
         EngineBroker.startFeatures(features);
         supervisor.openNow();
         knownEpoch = rows.epoch();
-        administration = AdministrationAdapter.of(
-                features, "default", new EngineAdministration(supervisor, TestVpn::notServed, features));
-        vpn = new RoutingAdapter(features).connect(Caller.management("default"));
+        administration = new EngineAdministration(supervisor, TestVpn::notServed, features);
+        vpn = routing().open(MANAGEMENT);
     }
 
     private VpnSupervisor supervisor(String name) {
@@ -189,24 +187,26 @@ public final class TestVpn implements AutoCloseable {
         return supervisor.epoch().state(Publishing.class).liveStore(backgroundTasks);
     }
 
-    public RoutingAdapter routing() {
-        return new RoutingAdapter(features);
+    public RoutingSpi routing() {
+        return features.routing();
     }
 
     public Transfers transfers() {
-        return new EngineAdministration(supervisor, TestVpn::notServed, features).transfers();
+        return administration.transfers();
     }
 
-    public Replay replay() {
-        return features.replay();
+    @Override
+    public Singletons singletons() {
+        return features;
     }
 
-    public VpnSpi spi() {
-        return features.routing().open(Caller.management("default"));
+    @Override
+    public VpnSpi vpn() {
+        return vpn;
     }
 
-    public MessageVpn connect(ClientIdentity client) {
-        return new RoutingAdapter(features).connect(Caller.client("default", client));
+    public TestClient connect(ClientIdentity client) {
+        return TestClient.of(features, Caller.client("default", client));
     }
 
     /** Reserves space in the replay log with a prepared branch, which trimming cannot free. */
@@ -363,16 +363,11 @@ public final class TestVpn implements AutoCloseable {
         return vpn.commit(WorkUnit.publishing(message));
     }
 
-    public Flow bind(String queue) {
-        return vpn.bind(new BindRequest(EndpointKind.QUEUE, queue, "test"));
+    public ConsumerFlow bind(String queue) {
+        return bind(new BindRequest(EndpointKind.QUEUE, queue, "test"));
     }
 
-    public ConsumerFlow bindFlow(String queue) {
-        return features.redelivery()
-                .bindFlow(Caller.management("default"), new BindRequest(EndpointKind.QUEUE, queue, "test"));
-    }
-
-    public DeliverySession consume(String queue) {
+    public ConsumerSession consume(String queue) {
         return bind(queue).openSession();
     }
 
@@ -380,23 +375,23 @@ public final class TestVpn implements AutoCloseable {
         return new String(delivery.message().body(), StandardCharsets.UTF_8);
     }
 
-    public static @Nullable String nextText(DeliverySession session) {
-        Delivery delivery = session.receive(NOW);
+    public static @Nullable String nextText(ConsumerSession session) {
+        Delivery delivery = Consumers.receive(session, NOW);
         return delivery == null ? null : text(delivery);
     }
 
-    public static Delivery next(DeliverySession session) {
-        return Objects.requireNonNull(session.receive(SOON), "no message came");
+    public static Delivery next(ConsumerSession session) {
+        return Objects.requireNonNull(Consumers.receive(session, SOON), "no message came");
     }
 
     /** Receives and acknowledges all available messages, and returns their texts in order. */
-    public List<String> drain(DeliverySession session) {
+    public List<String> drain(ConsumerSession session) {
         List<String> texts = new ArrayList<>();
-        Delivery delivery = session.receive(NOW);
+        Delivery delivery = Consumers.receive(session, NOW);
         while (delivery != null) {
             texts.add(text(delivery));
             acknowledge(delivery);
-            delivery = session.receive(NOW);
+            delivery = Consumers.receive(session, NOW);
         }
         return texts;
     }
@@ -405,7 +400,7 @@ public final class TestVpn implements AutoCloseable {
         assertThat(vpn.commit(WorkUnit.acknowledging(delivery))).isInstanceOf(CommitOutcome.Stored.class);
     }
 
-    public Delivery publishAndReceive(DeliverySession session, String topic, String text) {
+    public Delivery publishAndReceive(ConsumerSession session, String topic, String text) {
         publish(topic, text);
         return next(session);
     }

@@ -15,7 +15,6 @@ import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.engine.store.AppendResult;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.engine.store.InMemoryVpnStore.Call;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.OverflowPolicy;
 import io.reprise.broker.model.erasure.ErasureCriteria;
@@ -26,6 +25,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
@@ -82,7 +82,7 @@ class VpnAlarmsTest {
         monitor.runOnce();
         assertThat(alarms.list(VPN)).extracting(AlarmView::subject).containsExactly("queue 'q'");
 
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         broker.acknowledge(next(session));
         broker.acknowledge(next(session));
         monitor.runOnce();
@@ -242,7 +242,7 @@ class VpnAlarmsTest {
         setHistoryQuota(1);
         broker.createQueue("q", "q");
         broker.rows().failAlways(Call.WRITE_HISTORY, true);
-        DeliverySession session = broker.consume("q");
+        ConsumerSession session = broker.consume("q");
         for (int i = 0; i < 20; i++) {
             publish("q", 200_000);
             broker.acknowledge(next(session));

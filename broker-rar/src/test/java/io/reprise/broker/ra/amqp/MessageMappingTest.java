@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.amqp;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -263,9 +264,8 @@ final class MessageMappingTest extends AmqpFixture {
                 .after(0, 1)
                 .get(0)
                 .spooledTimeMillis();
-        broker.administration()
-                .replays()
-                .start(EndpointKind.QUEUE, "orders", ReplayRequest.from(new ReplayStart.Beginning()));
+        broker.replay()
+                .start(MANAGEMENT, EndpointKind.QUEUE, "orders", ReplayRequest.from(new ReplayStart.Beginning()));
         put("live");
         JMSConsumer consumer = context().createConsumer(orders);
 

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.amqp;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -304,9 +305,8 @@ class RemoteQueueTest extends AmqpFixture {
 
         JMSConsumer consumer = context.createConsumer(replayed);
         assertThat(text(consumer) + text(consumer)).isEqualTo("ab");
-        broker.administration()
-                .replays()
-                .start(EndpointKind.QUEUE, "orders", ReplayRequest.from(new ReplayStart.Beginning()));
+        broker.replay()
+                .start(MANAGEMENT, EndpointKind.QUEUE, "orders", ReplayRequest.from(new ReplayStart.Beginning()));
         put("c");
 
         assertThat(text(consumer) + text(consumer) + text(consumer)).isEqualTo("abc");
@@ -331,9 +331,8 @@ class RemoteQueueTest extends AmqpFixture {
         broker.administration().purge(EndpointKind.QUEUE, "orders");
         JMSConsumer consumer = context.createConsumer(orders, "n = 1 OR n >= 19");
 
-        broker.administration()
-                .replays()
-                .start(EndpointKind.QUEUE, "orders", ReplayRequest.from(new ReplayStart.Beginning()));
+        broker.replay()
+                .start(MANAGEMENT, EndpointKind.QUEUE, "orders", ReplayRequest.from(new ReplayStart.Beginning()));
         context.createProducer().setProperty("n", 20).send(orders, "live");
 
         assertThat(text(consumer) + text(consumer) + text(consumer)).isEqualTo("1;19;live");
@@ -347,9 +346,9 @@ class RemoteQueueTest extends AmqpFixture {
                 .forEach(n -> context.createProducer().setProperty("n", n).send(orders, n + ";"));
         broker.administration().messages(EndpointKind.QUEUE, "orders").delete("n < 3");
 
-        broker.administration()
-                .replays()
+        broker.replay()
                 .start(
+                        MANAGEMENT,
                         EndpointKind.QUEUE,
                         "orders",
                         new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 0, "n <> 1", true));

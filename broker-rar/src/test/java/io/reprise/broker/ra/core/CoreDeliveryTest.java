@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.core;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.model.testing.Waits.SOON_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -238,9 +239,7 @@ final class CoreDeliveryTest extends CoreFixture {
         JMSConsumer consumer = context.createConsumer(replayed);
         assertThat(text(consumer) + text(consumer)).isEqualTo("ab");
 
-        broker.administration()
-                .replays()
-                .start(EndpointKind.QUEUE, "audit", ReplayRequest.from(new ReplayStart.Beginning()));
+        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, "audit", ReplayRequest.from(new ReplayStart.Beginning()));
         context.createProducer().send(audit, "c");
         assertThat(text(consumer) + text(consumer) + text(consumer)).isEqualTo("abc");
     }
@@ -253,9 +252,9 @@ final class CoreDeliveryTest extends CoreFixture {
                 .forEach(n -> context.createProducer().setProperty("n", n).send(orders, n + ";"));
         broker.administration().messages(EndpointKind.QUEUE, "orders").delete("n < 3");
 
-        broker.administration()
-                .replays()
+        broker.replay()
                 .start(
+                        MANAGEMENT,
                         EndpointKind.QUEUE,
                         "orders",
                         new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 0, "n <> 1", true));

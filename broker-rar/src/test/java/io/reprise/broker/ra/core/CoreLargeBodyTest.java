@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.core;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.LargeMessages;
@@ -61,9 +62,9 @@ final class CoreLargeBodyTest extends CoreFixture {
                 context("&callTimeout=10000", JMSContext.AUTO_ACKNOWLEDGE).createConsumer(orders);
         BytesMessage large = (BytesMessage) consumer.receive(WAIT_MILLIS);
 
-        broker.administration()
-                .replays()
+        broker.replay()
                 .start(
+                        MANAGEMENT,
                         EndpointKind.QUEUE,
                         "orders",
                         new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 0));

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.core;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.model.testing.Waits.SOON_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -242,9 +243,8 @@ final class CoreMessageTest extends CoreFixture {
         ReplayLogs.enable(broker.administration());
         JMSContext context = context();
         context.createProducer().send(context.createQueue("orders"), "a");
-        broker.administration()
-                .replays()
-                .start(EndpointKind.QUEUE, "orders", ReplayRequest.from(new ReplayStart.Beginning()));
+        broker.replay()
+                .start(MANAGEMENT, EndpointKind.QUEUE, "orders", ReplayRequest.from(new ReplayStart.Beginning()));
         var consumer = context.createConsumer(context.createQueue("orders"));
 
         Message replayed = consumer.receive(SOON_MILLIS);

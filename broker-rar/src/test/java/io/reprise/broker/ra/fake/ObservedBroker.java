@@ -5,8 +5,8 @@ import io.reprise.broker.engine.fixture.TestSettings;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.RedeliverySpi;
 import io.reprise.broker.model.spi.RoutingSpi;
@@ -61,8 +61,8 @@ public final class ObservedBroker implements AfterEachCallback {
         return vpn(name);
     }
 
-    public VpnAdministration administration(String vpn) {
-        return engine.api().administration(vpn);
+    public AdministrationSpi administration(String vpn) {
+        return engine.broker().administration(vpn);
     }
 
     public <T> T shared(Class<T> type, Supplier<T> factory) {

@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.fake;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.Delivery;
@@ -9,13 +10,14 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.management.MessageView;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.spi.consumer.FlowDecorator;
+import io.reprise.broker.model.vpn.Caller;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +34,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class ObservedEndpoint {
     private final InMemoryBroker engine;
-    private final VpnAdministration administration;
+    private final AdministrationSpi administration;
     private final String vpn;
     private final EndpointKind kind;
     private final String name;
@@ -46,7 +48,7 @@ public final class ObservedEndpoint {
 
     ObservedEndpoint(InMemoryBroker engine, String vpn, EndpointKind kind, String name) {
         this.engine = engine;
-        this.administration = engine.api().administration(vpn);
+        this.administration = engine.broker().administration(vpn);
         this.vpn = vpn;
         this.kind = kind;
         this.name = name;
@@ -66,7 +68,7 @@ public final class ObservedEndpoint {
     public List<String> waiting() {
         List<MessageView> waiting = messages(MessageState.FREE, MessageState.BUFFERED);
         Map<Long, String> texts = new HashMap<>();
-        Browse browse = engine.api().vpn(vpn).browse(kind, name, "");
+        Browse browse = TestClient.of(engine.broker(), Caller.management(vpn)).browse(kind, name, "");
         for (StoredMessage stored = browse.next(); stored != null; stored = browse.next()) {
             texts.put(stored.msgId(), new String(stored.message().body(), StandardCharsets.UTF_8));
         }

@@ -11,11 +11,11 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.management.ReplayLogSettings;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.topic.TopicName;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class ObservedVpn {
     private final InMemoryBroker engine;
     private final String name;
-    private final VpnAdministration administration;
+    private final AdministrationSpi administration;
     private final ScriptedLive live = new ScriptedLive();
     private final Map<String, ObservedEndpoint> endpoints = new ConcurrentHashMap<>();
     private final List<String> calls = new ArrayList<>();
@@ -53,7 +53,7 @@ public final class ObservedVpn {
     ObservedVpn(InMemoryBroker engine, String name) {
         this.engine = engine;
         this.name = name;
-        this.administration = engine.api().administration(name);
+        this.administration = engine.broker().administration(name);
     }
 
     /** Returns the VPN to give to the code under test. */

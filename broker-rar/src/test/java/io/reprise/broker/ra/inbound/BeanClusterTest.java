@@ -141,7 +141,7 @@ class BeanClusterTest {
     @CsvSource({"0, 1", "0, 7", "1, 1", "1, 7"})
     void aRecoveryKeepsTheOrderOfABeanThatBatchesAndPauses(int node, int batchSize) throws Exception {
         Caller caller = Caller.management(Broker.DEFAULT_VPN);
-        Replay replay = nodes.node(0).api().replay();
+        Replay replay = nodes.node(0).broker().replay();
         nodes.node(0)
                 .administration()
                 .createReplayLog(

@@ -7,7 +7,7 @@ import io.reprise.broker.engine.fixture.OverLink;
 import io.reprise.broker.engine.fixture.ScriptedBean;
 import io.reprise.broker.engine.fixture.SettableClock;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.management.ActivationState;
 import io.reprise.broker.model.spi.management.ActivationView;
 import io.reprise.broker.model.spi.management.Activations;
@@ -149,7 +149,7 @@ class BeanOutageTest {
         "backlogMemory, one phase", "backlogMemory, two phases", "backlogMemory, outside"
     })
     void aSendThatTheReserveOrTheHeapLimitRefusesCostsNoAttempt(String limit, String mode) throws Exception {
-        VpnAdministration administration = broker.administration(Broker.DEFAULT_VPN);
+        AdministrationSpi administration = broker.administration(Broker.DEFAULT_VPN);
         vpn.createQueue("night");
         FullQueue.fill(engine.vpn(), administration, "night", limit);
         spec.setRejectExceptions("java.lang.RuntimeException");
@@ -208,7 +208,7 @@ class BeanOutageTest {
             deployAndWait(1);
         }
 
-        assertThat(ScriptedBean.deadLetters(engine.vpn())).isEqualTo(Map.of("m0", 5));
+        assertThat(ScriptedBean.deadLetters(engine)).isEqualTo(Map.of("m0", 5));
     }
 
     private RepriseConnectionFactory factory() {

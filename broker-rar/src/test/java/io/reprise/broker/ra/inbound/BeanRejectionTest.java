@@ -96,7 +96,7 @@ class BeanRejectionTest {
         deploy("a", "bad1", "bad2", "bad3", "b");
 
         assertThat(vpn.acknowledged()).hasSize(2);
-        assertThat(ScriptedBean.deadLetters(engine.vpn())).isEqualTo(Map.of("bad1", 1, "bad2", 1, "bad3", 1));
+        assertThat(ScriptedBean.deadLetters(engine)).isEqualTo(Map.of("bad1", 1, "bad2", 1, "bad3", 1));
         assertThat(engine.administration()
                         .messages(EndpointKind.QUEUE, "#DEAD_MSG_QUEUE")
                         .after(0, 9))
@@ -221,7 +221,7 @@ class BeanRejectionTest {
         deploy("bad");
         passDelay();
 
-        assertThat(ScriptedBean.deadLetters(engine.vpn())).isEmpty();
+        assertThat(ScriptedBean.deadLetters(engine)).isEmpty();
         assertThat(vpn.acknowledged()).hasSize(1);
     }
 
@@ -242,7 +242,7 @@ class BeanRejectionTest {
 
         deploy("bad");
 
-        assertThat(ScriptedBean.deadLetters(engine.vpn())).containsOnlyKeys("bad");
+        assertThat(ScriptedBean.deadLetters(engine)).containsOnlyKeys("bad");
     }
 
     /** Throws with the frames that WildFly has around {@code @PostConstruct}. {@code BeanCreationIT} checks them on a server. */

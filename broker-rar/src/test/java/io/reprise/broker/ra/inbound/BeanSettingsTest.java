@@ -168,8 +168,8 @@ class BeanSettingsTest {
                         .binds()
                         .get(0)
                         .redelivery()
-                        .over(settings)
-                        .maxDeliveries())
+                        .maxRedelivery()
+                        .orElse(settings.maxRedelivery()))
                 .isEqualTo(limit);
         assertThat(settings.deadMsgQueue()).contains(EndpointName.of(target));
     }

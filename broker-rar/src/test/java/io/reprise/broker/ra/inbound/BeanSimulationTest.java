@@ -394,7 +394,7 @@ class BeanSimulationTest {
 
     private List<Integer> sent() {
         List<Integer> numbers = new ArrayList<>();
-        Browse browse = node.vpn().browse(EndpointKind.QUEUE, "out", "");
+        Browse browse = node.browse(EndpointKind.QUEUE, "out", "");
         for (StoredMessage next = browse.next(); next != null; next = browse.next()) {
             numbers.add(Integer.valueOf(new String(next.message().body(), StandardCharsets.UTF_8)));
         }

@@ -8,8 +8,8 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.history.MessageEvent;
 import io.reprise.broker.model.history.MessageHistoryQuery;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
@@ -41,7 +41,7 @@ class FailureCauseTest {
     private final TransactionManager manager = TestTransactions.manager();
     private final ManualAdapterExecutor executor = new ManualAdapterExecutor(broker);
     private final ObservedVpn vpn = broker.vpn(Broker.DEFAULT_VPN);
-    private final VpnAdministration administration = broker.administration(Broker.DEFAULT_VPN);
+    private final AdministrationSpi administration = broker.administration(Broker.DEFAULT_VPN);
     private final TestContainer bean = new TestContainer(manager, this::onMessage);
     private final RepriseActivationSpec spec = new RepriseActivationSpec();
     private Executable work = () -> {};

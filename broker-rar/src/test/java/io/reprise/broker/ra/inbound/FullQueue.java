@@ -3,11 +3,11 @@ package io.reprise.broker.ra.inbound;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.TestSettings;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.Collections;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -21,7 +21,7 @@ final class FullQueue {
     }
 
     /** @param limit {@code backlogMemory}, which needs {@link #limitHeap}, or {@code spoolReservePercent} */
-    static void fill(MessageVpn vpn, VpnAdministration administration, String queue, String limit) {
+    static void fill(VpnSpi vpn, AdministrationSpi administration, String queue, String limit) {
         boolean ofHeap = limit.equals("backlogMemory");
         if (!ofHeap) {
             administration.changeVpn(

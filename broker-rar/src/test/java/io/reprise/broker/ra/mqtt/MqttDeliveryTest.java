@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.mqtt;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.model.testing.MqttPeer.CLEAN;
 import static io.reprise.broker.model.testing.MqttPeer.PUBACK;
 import static io.reprise.broker.model.testing.MqttPeer.RETAIN;
@@ -315,9 +316,9 @@ class MqttDeliveryTest extends MqttFixture {
         }
         peer.subscribe("t", 1);
 
-        engine.administration()
-                .replays()
+        engine.replay()
                 .start(
+                        MANAGEMENT,
                         EndpointKind.QUEUE,
                         SessionQueues.nameOf("a"),
                         new ReplayRequest(

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
-import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.publish.BranchId;
@@ -126,8 +126,7 @@ class OnePhaseOutcomeTest implements TransactionHost {
     }
 
     private static BrokerSpi createQueue(BrokerSpi broker) {
-        new BrokerAdapter(broker)
-                .administration(Broker.DEFAULT_VPN)
+        broker.administration(Broker.DEFAULT_VPN)
                 .createEndpoint(
                         EndpointKind.QUEUE,
                         "q",
@@ -137,7 +136,7 @@ class OnePhaseOutcomeTest implements TransactionHost {
     }
 
     private static int depth(BrokerSpi broker) {
-        var browse = new BrokerAdapter(broker).vpn(Broker.DEFAULT_VPN).browse(EndpointKind.QUEUE, "q", "");
+        var browse = TestClient.of(broker).browse(EndpointKind.QUEUE, "q", "");
         int depth = 0;
         while (browse.next() != null) {
             depth++;

@@ -159,7 +159,7 @@ class SenderSimulationTest {
     }
 
     private List<String> messages() {
-        return Stream.generate(node.vpn().browse(EndpointKind.QUEUE, "q", "")::next)
+        return Stream.generate(node.browse(EndpointKind.QUEUE, "q", "")::next)
                 .takeWhile(Objects::nonNull)
                 .map(stored -> new String(stored.message().body(), StandardCharsets.UTF_8))
                 .toList();

@@ -2,7 +2,7 @@ package io.reprise.broker.web.definition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.model.compat.BrokerAdapter;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.web.HttpServer;
@@ -96,7 +96,7 @@ class DefinitionsTest {
 
         TestResponse created = server.as("admin").json("PUT", path, document, "If-None-Match", "*");
         assertThat(created.status()).as(created.text()).isEqualTo(200);
-        assertThat(new BrokerAdapter(server.broker()).administration("third").endpoint(EndpointKind.QUEUE, "q"))
+        assertThat(server.broker().administration("third").endpoint(EndpointKind.QUEUE, "q"))
                 .isPresent();
         TestResponse again = server.as("admin").json("PUT", path, document, "If-None-Match", "*");
         assertThat(again.status()).isEqualTo(412);
@@ -125,7 +125,7 @@ class DefinitionsTest {
         server.engine().createEndpoint(EndpointKind.TOPIC_ENDPOINT, "busy", "t");
         for (String client : List.of("busy Invoices", "busy Invoices", "busy Audit", "kept Mail")) {
             String[] names = client.split(" ");
-            server.engine().api().vpn("default").bind(new BindRequest(EndpointKind.QUEUE, names[0], names[1]));
+            TestClient.of(server.engine().broker()).bind(new BindRequest(EndpointKind.QUEUE, names[0], names[1]));
         }
 
         TestResponse plan = server.as("admin")

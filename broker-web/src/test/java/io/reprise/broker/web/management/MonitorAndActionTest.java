@@ -1,9 +1,10 @@
 package io.reprise.broker.web.management;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static io.reprise.broker.web.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.model.compat.BrokerAdapter;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.live.LiveRequest;
@@ -19,7 +20,6 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.replay.ReplayStatus;
-import io.reprise.broker.model.replay.Replays;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.management.Alarms;
@@ -142,7 +142,7 @@ class MonitorAndActionTest {
     @Test
     void countsTheReplaysOfAVpnByTheirStates() {
         replayUnconsumed("a", "b", "c", "d");
-        server.vpn().replays().cancel(EndpointKind.QUEUE, "d");
+        server.broker().replay().cancel(MANAGEMENT, EndpointKind.QUEUE, "d");
         TestResponse answer = server.as("monitor").get("SEMP/v2/monitor/" + VPN + "?select=msgReplay*");
 
         assertThat(answer.data().toString()).isEqualTo(compactJson("""
@@ -158,7 +158,7 @@ class MonitorAndActionTest {
     void filtersQueuesByStatistic() {
         createQueue("q");
         for (int i = 0; i < 6; i++) {
-            new BrokerAdapter(server.broker()).vpn("default").bind(new BindRequest(EndpointKind.QUEUE, "q", "c" + i));
+            TestClient.of(server.broker()).bind(new BindRequest(EndpointKind.QUEUE, "q", "c" + i));
         }
 
         TestResponse matching = server.as("operator").get("SEMP/v2/monitor/" + VPN + "/queues?where=bindCount==6");
@@ -303,11 +303,12 @@ class MonitorAndActionTest {
                         ReplayLogSettings.DEFAULTS.with(
                                 Map.of("maxSpoolUsage", 5, "ingressEnabled", true, "egressEnabled", true)));
         server.engine().publish(Message.to(TopicName.of("t")).build());
-        Replays replays = server.vpn().replays();
+        Replay replays = server.broker().replay();
         for (String queue : queues) {
             server.engine().createEndpoint(EndpointKind.QUEUE, queue, "t");
-            replays.start(EndpointKind.QUEUE, queue, ReplayRequest.from(new ReplayStart.Beginning()));
-            await().until(() -> replays.status(EndpointKind.QUEUE, queue).state() == ReplayState.PENDING_COMPLETE);
+            replays.start(MANAGEMENT, EndpointKind.QUEUE, queue, ReplayRequest.from(new ReplayStart.Beginning()));
+            await().until(() ->
+                    replays.status(MANAGEMENT, EndpointKind.QUEUE, queue).state() == ReplayState.PENDING_COMPLETE);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.reprise.broker.web.push;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -196,7 +197,9 @@ class PublisherHeadersTest extends PushFixture {
                 .after(0, 1)
                 .get(0)
                 .spooledTimeMillis();
-        engine.vpn().replays().start(EndpointKind.QUEUE, "orders", ReplayRequest.from(new ReplayStart.Beginning()));
+        engine.broker()
+                .replay()
+                .start(MANAGEMENT, EndpointKind.QUEUE, "orders", ReplayRequest.from(new ReplayStart.Beginning()));
         configure(hook.port(), Map.of());
         start("127.0.0.1");
 

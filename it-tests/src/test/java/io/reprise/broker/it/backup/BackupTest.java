@@ -18,6 +18,8 @@ import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
@@ -126,9 +128,13 @@ class BackupTest {
             assertThatThrownBy(() -> replayAfter(restored, originalMsgId))
                     .isInstanceOfSatisfying(
                             BrokerException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.INVALID_PARAMETER));
-            assertThatThrownBy(() -> restored.administration()
-                            .replays()
-                            .copy(originalMsgId, EndpointKind.QUEUE, BackupLoad.AUDIT))
+            assertThatThrownBy(() -> restored.broker()
+                            .replay()
+                            .copy(
+                                    Caller.management(Broker.DEFAULT_VPN),
+                                    originalMsgId,
+                                    EndpointKind.QUEUE,
+                                    BackupLoad.AUDIT))
                     .isInstanceOf(BrokerException.class);
             replayAfter(original, originalMsgId);
             replayAfter(restored, new ReplicationGroupMsgId(newOrigin, originalMsgId.msgId()));
@@ -268,9 +274,13 @@ class BackupTest {
     }
 
     private static void replayAfter(EmbeddedBroker broker, ReplicationGroupMsgId id) {
-        broker.administration()
-                .replays()
-                .start(EndpointKind.QUEUE, BackupLoad.AUDIT, ReplayRequest.from(new ReplayStart.AfterMessage(id)));
+        broker.broker()
+                .replay()
+                .start(
+                        Caller.management(Broker.DEFAULT_VPN),
+                        EndpointKind.QUEUE,
+                        BackupLoad.AUDIT,
+                        ReplayRequest.from(new ReplayStart.AfterMessage(id)));
     }
 
     static void awaitMore(BackupLedger ledger, int messages) {

@@ -5,17 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.it.EmbeddedBroker;
 import io.reprise.broker.it.database.DatabaseDump;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
+import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.SynchronousReceiver;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.vpn.Caller;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,13 +57,14 @@ class InDoubtBackupTest {
                 EmbeddedMariaDb other = EmbeddedMariaDb.startTemporary()) {
             try (EmbeddedBroker original = BackupTest.start(server, EmbeddedMariaDb.DATABASE)) {
                 BackupTest.configure(original);
-                MessageVpn vpn = original.broker().vpn("default");
+                BrokerSpi broker = ((BrokerAdapter) original.broker()).broker();
+                VpnSpi vpn = broker.vpn("default");
                 for (String name : List.of("a", "b", "c")) {
                     vpn.commit(WorkUnit.publishing(workQueueMessage(name))).orThrow();
                 }
-                prepareAckAndPublish(vpn, COMMITTED, "of a");
-                prepareAckAndPublish(vpn, ROLLED_BACK, "of b");
-                prepareAckAndPublish(vpn, UNDECIDED, "x".repeat(400_000));
+                prepareAckAndPublish(broker, COMMITTED, "of a");
+                prepareAckAndPublish(broker, ROLLED_BACK, "of b");
+                prepareAckAndPublish(broker, UNDECIDED, "x".repeat(400_000));
                 DatabaseDump.write(server, EmbeddedMariaDb.DATABASE, dump);
                 vpn.rollbackPrepared(COMMITTED).orThrow(); // Happens after the dump, so the backup does not contain it.
             }
@@ -66,21 +72,23 @@ class InDoubtBackupTest {
             DatabaseDump.load(other, EmbeddedMariaDb.DATABASE, dump);
 
             try (EmbeddedBroker restored = BackupTest.start(other, EmbeddedMariaDb.DATABASE)) {
-                MessageVpn vpn = restored.broker().vpn("default");
+                BrokerSpi broker = ((BrokerAdapter) restored.broker()).broker();
+                VpnSpi vpn = broker.vpn("default");
                 assertThat(vpn.preparedBranches().stream().map(BranchId::of))
                         .containsExactlyInAnyOrder(COMMITTED, ROLLED_BACK, UNDECIDED);
-                assertThat(bodies(vpn)).as("all of it in doubt").isEmpty();
+                assertThat(bodies(broker)).as("all of it in doubt").isEmpty();
 
                 assertThat(vpn.commitPrepared(COMMITTED)).isInstanceOf(CommitOutcome.Stored.class);
                 vpn.rollbackPrepared(ROLLED_BACK).orThrow();
 
-                assertThat(bodies(vpn)).containsExactlyInAnyOrder("of a", "b");
+                assertThat(bodies(broker)).containsExactlyInAnyOrder("of a", "b");
                 assertThat(vpn.preparedBranches().stream().map(BranchId::of)).containsExactly(UNDECIDED);
             }
             try (EmbeddedBroker reopened = BackupTest.start(other, EmbeddedMariaDb.DATABASE)) {
-                MessageVpn vpn = reopened.broker().vpn("default");
+                BrokerSpi broker = ((BrokerAdapter) reopened.broker()).broker();
+                VpnSpi vpn = broker.vpn("default");
                 vpn.commitPrepared(UNDECIDED).orThrow();
-                assertThat(bodies(vpn)).containsExactlyInAnyOrder("of a", "b", "x".repeat(400_000));
+                assertThat(bodies(broker)).containsExactlyInAnyOrder("of a", "b", "x".repeat(400_000));
             }
         }
     }
@@ -90,10 +98,13 @@ class InDoubtBackupTest {
     }
 
     /** Prepares a branch that acknowledges the next message and publishes another. */
-    private static void prepareAckAndPublish(MessageVpn vpn, BranchId branch, String body) {
-        Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, BackupLoad.WORK, "doubtful"));
-        DeliverySession session = flow.openSession();
-        Delivery delivery = Objects.requireNonNull(session.receive(Duration.ofSeconds(20)));
+    private static void prepareAckAndPublish(BrokerSpi broker, BranchId branch, String body) {
+        VpnSpi vpn = broker.vpn("default");
+        ConsumerFlow flow = broker.redelivery()
+                .bindFlow(
+                        Caller.management("default"), new BindRequest(EndpointKind.QUEUE, BackupLoad.WORK, "doubtful"));
+        ConsumerSession session = flow.openSession();
+        Delivery delivery = Objects.requireNonNull(new SynchronousReceiver(session).receive(Duration.ofSeconds(20)));
         WorkUnit unit = WorkUnit.acknowledging(delivery).publish(workQueueMessage(body));
         assertThat(vpn.prepare(branch, unit)).isInstanceOf(CommitOutcome.Stored.class);
         flow.close();
@@ -101,16 +112,19 @@ class InDoubtBackupTest {
     }
 
     /** Returns the bodies of the deliverable messages, and leaves the messages on the queue. */
-    private static List<String> bodies(MessageVpn vpn) {
+    private static List<String> bodies(BrokerSpi broker) {
         List<String> bodies = new ArrayList<>();
-        Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, BackupLoad.WORK, "reader"));
-        DeliverySession session = flow.openSession();
+        ConsumerFlow flow = broker.redelivery()
+                .bindFlow(Caller.management("default"), new BindRequest(EndpointKind.QUEUE, BackupLoad.WORK, "reader"));
+        ConsumerSession session = flow.openSession();
         List<Delivery> received = new ArrayList<>();
-        for (Delivery next = session.receiveNow(); next != null; next = session.receiveNow()) {
+        for (Delivery next = new SynchronousReceiver(session).receiveNow();
+                next != null;
+                next = new SynchronousReceiver(session).receiveNow()) {
             received.add(next);
             bodies.add(new String(next.message().body(), StandardCharsets.UTF_8));
         }
-        received.forEach(session::giveBack);
+        received.forEach(each -> session.apply(each, DeliveryAction.RELEASE));
         flow.close();
         session.close();
         return bodies;

@@ -7,20 +7,22 @@ import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.engine.vpn.EngineThreads;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
-import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.SynchronousReceiver;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.vpn.Caller;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -46,11 +48,11 @@ public final class EngineBenchmark {
 
     private final PrintStream out = System.out;
     private final BenchOptions options;
-    private final Broker broker;
-    private final MessageVpn vpn;
+    private final BrokerSpi broker;
+    private final VpnSpi vpn;
     private final LongAdder published = new LongAdder();
 
-    private EngineBenchmark(BenchOptions options, Broker broker) {
+    private EngineBenchmark(BenchOptions options, BrokerSpi broker) {
         this.options = options;
         this.broker = broker;
         this.vpn = broker.vpn(Broker.DEFAULT_VPN);
@@ -73,7 +75,7 @@ public final class EngineBenchmark {
                     EngineSettings.from(Configuration.read(System.getProperties()), "bench"),
                     InstantSource.system());
             try {
-                EngineBenchmark benchmark = new EngineBenchmark(options, new BrokerAdapter(broker));
+                EngineBenchmark benchmark = new EngineBenchmark(options, broker);
                 benchmark.run();
                 if (options.rows().contains("erase")) {
                     benchmark.erase(new ErasureBenchmark(broker));
@@ -140,9 +142,10 @@ public final class EngineBenchmark {
         }
         ReceiveCounter received = new ReceiveCounter();
         List<Thread> receivers = new ArrayList<>();
-        try (Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, QUEUE, "bench"))) {
+        try (ConsumerFlow flow = broker.redelivery()
+                .bindFlow(Caller.management(Broker.DEFAULT_VPN), new BindRequest(EndpointKind.QUEUE, QUEUE, "bench"))) {
             for (int i = 0; i < sessions; i++) {
-                DeliverySession session = flow.openSession();
+                ConsumerSession session = flow.openSession();
                 Thread thread = new Thread(() -> receive(session, received), "receiver-" + i);
                 thread.start();
                 receivers.add(thread);
@@ -168,7 +171,8 @@ public final class EngineBenchmark {
         ReceiveCounter received = new ReceiveCounter();
         received.begin(Window.after(Duration.ZERO, Duration.ofDays(1)), options.ahead());
         ExecutorService clients = Executors.newCachedThreadPool();
-        try (Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, QUEUE, "bench"))) {
+        try (ConsumerFlow flow = broker.redelivery()
+                .bindFlow(Caller.management(Broker.DEFAULT_VPN), new BindRequest(EndpointKind.QUEUE, QUEUE, "bench"))) {
             Stream.generate(flow::openSession)
                     .limit(15)
                     .forEach(session -> clients.execute(() -> {
@@ -195,12 +199,12 @@ public final class EngineBenchmark {
         }
     }
 
-    private void receive(DeliverySession session, ReceiveCounter received) {
-        Delivery delivery = session.receive(RECEIVE_TIMEOUT);
+    private void receive(ConsumerSession session, ReceiveCounter received) {
+        Delivery delivery = new SynchronousReceiver(session).receive(RECEIVE_TIMEOUT);
         while (delivery != null) {
             vpn.commit(WorkUnit.acknowledging(delivery)).orThrow();
             received.add();
-            delivery = session.receive(RECEIVE_TIMEOUT);
+            delivery = new SynchronousReceiver(session).receive(RECEIVE_TIMEOUT);
         }
     }
 

@@ -3,21 +3,20 @@ package io.reprise.broker.it.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.erasure.ErasureCriteria;
 import io.reprise.broker.model.erasure.ErasureState;
 import io.reprise.broker.model.erasure.ErasureView;
 import io.reprise.broker.model.erasure.Erasures;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.management.ReplayLogSettings;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -30,22 +29,22 @@ final class ErasureBenchmark {
     private static final int BODY_BYTES = 1024;
 
     private final PrintStream out = System.out;
-    private final Broker broker;
+    private final BrokerSpi broker;
     private final Erasures erasures;
     private int nextCustomer;
 
     ErasureBenchmark(BrokerSpi engine) {
-        this.broker = new BrokerAdapter(engine);
+        this.broker = engine;
         this.erasures = engine.replay().erasures(Caller.management(Broker.DEFAULT_VPN));
     }
 
     /** Spreads each customer's messages over the whole log, and then stops logging. */
     void fillLog() {
-        VpnAdministration administration = broker.administration(Broker.DEFAULT_VPN);
+        AdministrationSpi administration = broker.administration(Broker.DEFAULT_VPN);
         ReplayLogSettings settings =
                 ReplayLogSettings.DEFAULTS.with(ReplayLogAttributes.MAX_SPOOL_USAGE, 1L + LOGGED / 500);
         administration.createReplayLog("log", settings.with(ReplayLogAttributes.INGRESS_ENABLED, true));
-        MessageVpn vpn = broker.vpn(Broker.DEFAULT_VPN);
+        VpnSpi vpn = broker.vpn(Broker.DEFAULT_VPN);
         for (int first = 0; first < LOGGED; first += PER_COMMIT) {
             WorkUnit unit = new WorkUnit();
             IntStream.range(first, Math.min(LOGGED, first + PER_COMMIT))

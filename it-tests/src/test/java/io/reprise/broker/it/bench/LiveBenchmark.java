@@ -8,7 +8,6 @@ import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.engine.vpn.EngineThreads;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
-import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.live.LiveEvent;
@@ -16,14 +15,15 @@ import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.LiveStatistics;
 import io.reprise.broker.model.live.LiveSubscription;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -102,21 +102,21 @@ public final class LiveBenchmark {
         }
     }
 
-    private Broker open() {
-        return new BrokerAdapter(EngineBroker.open(
+    private BrokerSpi open() {
+        return EngineBroker.open(
                 () -> Database.connect(
                         database.jdbcUrl(), database.user(), database.password(), DatabaseOptions.defaults()),
                 new EngineThreads(Thread::new, threads, threads),
                 settings(),
-                InstantSource.system()));
+                InstantSource.system());
     }
 
     // ---- a flood of promoted messages ----
 
     private void measureFlood() throws Exception {
-        Broker broker = open();
+        BrokerSpi broker = open();
         try {
-            MessageVpn vpn = broker.vpn(Broker.DEFAULT_VPN);
+            VpnSpi vpn = broker.vpn(Broker.DEFAULT_VPN);
             for (String queue : new String[] {"guaranteed", "promoted"}) {
                 broker.administration(Broker.DEFAULT_VPN)
                         .createEndpoint(
@@ -164,7 +164,7 @@ public final class LiveBenchmark {
         }
     }
 
-    private static LiveStatistics awaitPromotedOrDiscarded(MessageVpn vpn, long messages) {
+    private static LiveStatistics awaitPromotedOrDiscarded(VpnSpi vpn, long messages) {
         LiveStatistics statistics = vpn.live().statistics();
         while (statistics.promotedMsgs() + statistics.promotionDiscards() < messages) {
             LockSupport.parkNanos(1_000_000);
@@ -174,7 +174,7 @@ public final class LiveBenchmark {
     }
 
     /** Measures one publisher that sends single guaranteed messages. */
-    private LoadResult measureGuaranteed(MessageVpn vpn) throws Exception {
+    private LoadResult measureGuaranteed(VpnSpi vpn) throws Exception {
         return new Load(1, Window.after(options.warmUp(), options.window())).run(Thread::new, () -> () -> {
             vpn.commit(WorkUnit.publishing(Message.to(TopicName.of("flood/guaranteed"))
                             .bytes(new byte[BODY_BYTES])
@@ -184,7 +184,7 @@ public final class LiveBenchmark {
         });
     }
 
-    private double measureDirect(MessageVpn vpn, String topic) throws Exception {
+    private double measureDirect(VpnSpi vpn, String topic) throws Exception {
         AtomicBoolean stopped = new AtomicBoolean();
         LongAdder sent = new LongAdder();
         Thread sender = new Thread(() -> sendDirect(vpn, topic, stopped, sent), "direct");
@@ -197,7 +197,7 @@ public final class LiveBenchmark {
     }
 
     /** Sends direct messages, using at most half of one processor. */
-    private static void sendDirect(MessageVpn vpn, String topic, AtomicBoolean stopped, LongAdder sent) {
+    private static void sendDirect(VpnSpi vpn, String topic, AtomicBoolean stopped, LongAdder sent) {
         long startNanos = System.nanoTime();
         var cpu = ManagementFactory.getThreadMXBean();
         while (!stopped.get()) {
@@ -228,10 +228,10 @@ public final class LiveBenchmark {
     // ---- many subjects ----
 
     private void measureSubjects(int count) throws Exception {
-        Broker broker = open();
+        BrokerSpi broker = open();
         long usedBefore = usedBytes();
         try {
-            MessageVpn vpn = broker.vpn(Broker.DEFAULT_VPN);
+            VpnSpi vpn = broker.vpn(Broker.DEFAULT_VPN);
             long startNanos = System.nanoTime();
             fill(vpn, count);
             double seconds = (System.nanoTime() - startNanos) / 1e9;
@@ -245,9 +245,9 @@ public final class LiveBenchmark {
         }
         long usedClosed = usedBytes();
         long startNanos = System.nanoTime();
-        Broker restarted = open();
+        BrokerSpi restarted = open();
         try {
-            MessageVpn vpn = restarted.vpn(Broker.DEFAULT_VPN);
+            VpnSpi vpn = restarted.vpn(Broker.DEFAULT_VPN);
             boolean hasLastSnapshot = vpn.live().snapshot(subject(count - 1)).isPresent();
             out.printf(
                     "live-subjects  restarted in %.1f s%s; %d snapshots, %.0f B of heap a subject%n",
@@ -262,9 +262,9 @@ public final class LiveBenchmark {
     }
 
     private void measureWildcards(int count) throws Exception {
-        Broker broker = open();
+        BrokerSpi broker = open();
         try {
-            VpnAdministration administration = broker.administration(Broker.DEFAULT_VPN);
+            AdministrationSpi administration = broker.administration(Broker.DEFAULT_VPN);
             administration.changeVpn(
                     administration.vpn().settings().with(Map.of("maxCacheBytes", WildcardBenchmark.HISTORY_BYTES)), -1);
             new WildcardBenchmark(broker.vpn(Broker.DEFAULT_VPN), count, this::databaseBytesSent).fill();
@@ -296,7 +296,7 @@ public final class LiveBenchmark {
         return TopicName.of("/Stocks/" + number % 100 + "/" + number);
     }
 
-    static void fill(MessageVpn vpn, int count) {
+    static void fill(VpnSpi vpn, int count) {
         for (int from = 0; from < count; from += 100) {
             WorkUnit unit = new WorkUnit();
             for (int number = from; number < Math.min(count, from + 100); number++) {
@@ -307,7 +307,7 @@ public final class LiveBenchmark {
     }
 
     /** Measures the time from a subscribe call to the receipt of the snapshot, for one subscription at a time. */
-    private void measureSubscribe(MessageVpn vpn, int count) throws Exception {
+    private void measureSubscribe(VpnSpi vpn, int count) throws Exception {
         Random random = new Random(42);
         Window window = Window.after(Duration.ZERO, Duration.ofHours(1));
         long[][] nanos = new long[1][SUBSCRIPTIONS];
@@ -324,7 +324,7 @@ public final class LiveBenchmark {
                 measured.p50Micros(), measured.p99Micros(), SUBSCRIPTIONS);
     }
 
-    private static void awaitSnapshot(MessageVpn vpn, TopicName subject) throws InterruptedException {
+    private static void awaitSnapshot(VpnSpi vpn, TopicName subject) throws InterruptedException {
         Semaphore ready = new Semaphore(0);
         try (LiveSubscription stream = vpn.live()
                 .subscribe(

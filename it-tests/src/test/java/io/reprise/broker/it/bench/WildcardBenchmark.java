@@ -8,9 +8,9 @@ import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
@@ -39,13 +39,13 @@ final class WildcardBenchmark {
     /** About three minutes of those updates, which is the default age of the history. */
     static final int HISTORY_BYTES = 3_300_000;
 
-    private final MessageVpn vpn;
+    private final VpnSpi vpn;
     private final int subjects;
     private final Callable<Long> databaseBytes;
     private final Random random = new Random(42);
 
     /** @param databaseBytes counts what MariaDB has sent */
-    WildcardBenchmark(MessageVpn vpn, int subjects, Callable<Long> databaseBytes) {
+    WildcardBenchmark(VpnSpi vpn, int subjects, Callable<Long> databaseBytes) {
         this.vpn = vpn;
         this.subjects = subjects;
         this.databaseBytes = databaseBytes;

@@ -12,6 +12,8 @@ import io.reprise.broker.model.replay.ReplayLogStatus;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -129,7 +131,9 @@ final class ReplayLogProcess {
     /** Starts a replay, and returns the duration of the call in microseconds. */
     private long startReplay(ReplayStart from) {
         long start = System.nanoTime();
-        administration.replays().start(EndpointKind.QUEUE, QUEUE, ReplayRequest.from(from));
+        broker.broker()
+                .replay()
+                .start(Caller.management(Broker.DEFAULT_VPN), EndpointKind.QUEUE, QUEUE, ReplayRequest.from(from));
         return (System.nanoTime() - start) / 1_000;
     }
 

@@ -3,17 +3,20 @@ package io.reprise.broker.it.redelivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.fixture.EmbeddedFixture;
+import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.SynchronousReceiver;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
@@ -63,8 +66,8 @@ class UndeliveredTest extends EmbeddedFixture {
         SPI_SESSION_CLOSED {
             @Override
             void receiveAndTerminate(UndeliveredTest test) throws JMSException {
-                try (Flow flow = test.bind(test.queue.getQueueName());
-                        DeliverySession session = flow.openSession()) {
+                try (ConsumerFlow flow = test.bind(test.queue.getQueueName());
+                        ConsumerSession session = flow.openSession()) {
                     test.receiveFirst(session);
                 }
             }
@@ -145,14 +148,18 @@ class UndeliveredTest extends EmbeddedFixture {
         connection.start();
     }
 
-    private Flow bind(String queueName) {
-        return broker.broker()
-                .vpn(Broker.DEFAULT_VPN)
-                .bind(new BindRequest(EndpointKind.QUEUE, queueName, "application"));
+    private ConsumerFlow bind(String queueName) {
+        return ((BrokerAdapter) broker.broker())
+                .broker()
+                .redelivery()
+                .bindFlow(
+                        Caller.management(Broker.DEFAULT_VPN),
+                        new BindRequest(EndpointKind.QUEUE, queueName, "application"));
     }
 
-    private void receiveFirst(DeliverySession session) throws JMSException {
-        assertThat(text(Objects.requireNonNull(session.receive(Duration.ofMillis(TIMEOUT_MILLIS)))))
+    private void receiveFirst(ConsumerSession session) throws JMSException {
+        assertThat(text(Objects.requireNonNull(
+                        new SynchronousReceiver(session).receive(Duration.ofMillis(TIMEOUT_MILLIS)))))
                 .isEqualTo("m1");
         assertThat(statistics().bufferedMsgCount()).as("sent ahead behind it").isEqualTo(MESSAGES - 1);
     }
@@ -164,9 +171,11 @@ class UndeliveredTest extends EmbeddedFixture {
                                 .spooledMsgCount()
                         > 0);
         List<String> all = new ArrayList<>();
-        try (Flow flow = bind("$sys.undelivered");
-                DeliverySession session = flow.openSession()) {
-            for (Delivery delivery = session.receiveNow(); delivery != null; delivery = session.receiveNow()) {
+        try (ConsumerFlow flow = bind("$sys.undelivered");
+                ConsumerSession session = flow.openSession()) {
+            for (Delivery delivery = new SynchronousReceiver(session).receiveNow();
+                    delivery != null;
+                    delivery = new SynchronousReceiver(session).receiveNow()) {
                 DeadLetter letter = delivery.deadLetter().orElseThrow();
                 all.add(text(delivery) + ", dead of " + letter.reason().name().toLowerCase(Locale.ROOT) + " after "
                         + letter.deliveryCount());

@@ -24,7 +24,7 @@ final class Recorder {
             case HELD_DATABASE -> SampleData.dump(UpgradePolicy.HOLD);
             case SETTINGS -> {
                 try (SampleBroker broker = SampleBroker.on(Baseline.DATABASE.lines(release), UpgradePolicy.AUTOMATIC)) {
-                    yield StoredSettings.describe(broker.broker().broker());
+                    yield StoredSettings.describe(broker.broker());
                 }
             }
         };

@@ -8,24 +8,26 @@ import static org.awaitility.Awaitility.await;
 import io.reprise.broker.engine.store.UpgradePolicy;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.EndpointView;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.replay.ReplayStatus;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.SynchronousReceiver;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Replay;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -45,13 +47,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 abstract class ReleasedDataTest {
     private static @Nullable SampleBroker broker;
 
-    final MessageVpn vpn;
+    final VpnSpi vpn;
+    final Caller caller;
     final Replay replay;
-    final VpnAdministration administration;
+    final AdministrationSpi administration;
 
     ReleasedDataTest(String vpnName) {
-        Broker opened = Objects.requireNonNull(broker).broker();
+        BrokerSpi opened = Objects.requireNonNull(broker).broker();
         vpn = opened.vpn(vpnName);
+        caller = Caller.management(vpnName);
         replay = opened.replay();
         administration = opened.administration(vpnName);
     }
@@ -66,7 +70,11 @@ abstract class ReleasedDataTest {
     }
 
     static BrokerSpi spi() {
-        return Objects.requireNonNull(broker).broker().broker();
+        return Objects.requireNonNull(broker).broker();
+    }
+
+    ConsumerFlow bind(String queue) {
+        return SampleData.bind(spi(), vpn.name(), queue);
     }
 
     @AfterAll
@@ -113,8 +121,8 @@ abstract class ReleasedDataTest {
 
     @Test
     void withholdsTheDelayedMessage() {
-        try (Flow flow = SampleData.bind(vpn, "delayed")) {
-            assertThat(flow.openSession().receiveNow()).isNull();
+        try (ConsumerFlow flow = bind("delayed")) {
+            assertThat(new SynchronousReceiver(flow.openSession()).receiveNow()).isNull();
         }
         assertThat(statistics("delayed").delayedMsgCount()).isEqualTo(1);
     }
@@ -138,14 +146,14 @@ abstract class ReleasedDataTest {
         List<String> remaining = IntStream.rangeClosed(SampleData.REPLAYED, SampleData.LOGGED)
                 .mapToObj(i -> "event " + i)
                 .toList();
-        assertThat(administration.replays().status(QUEUE, "replay"))
+        assertThat(replay.status(caller, QUEUE, "replay"))
                 .returns(ReplayState.ACTIVE, ReplayStatus::state)
                 .returns(1L, ReplayStatus::heldBackMsgs);
 
         List<Delivery> replayed = drain("replay", remaining.size());
 
         assertThat(replayed).map(each -> text(each.message())).isEqualTo(remaining);
-        await().until(() -> administration.replays().status(QUEUE, "replay").state() == ReplayState.COMPLETE);
+        await().until(() -> replay.status(caller, QUEUE, "replay").state() == ReplayState.COMPLETE);
     }
 
     @Test
@@ -159,8 +167,8 @@ abstract class ReleasedDataTest {
     /** Receives and acknowledges the expected number of messages, and checks that none is left. */
     List<Delivery> drain(String queue, int expected) {
         List<Delivery> deliveries = new ArrayList<>();
-        try (Flow flow = SampleData.bind(vpn, queue)) {
-            DeliverySession session = flow.openSession();
+        try (ConsumerFlow flow = bind(queue)) {
+            ConsumerSession session = flow.openSession();
             while (deliveries.size() < expected) {
                 Delivery delivery = SampleData.next(session);
                 vpn.commit(WorkUnit.acknowledging(delivery)).orThrow();

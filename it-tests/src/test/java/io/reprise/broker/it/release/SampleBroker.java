@@ -8,8 +8,8 @@ import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.engine.vpn.EngineThreads;
 import io.reprise.broker.it.suite.BrokerDatabase;
 import io.reprise.broker.it.suite.TestSchema;
-import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.ThreadPools;
 import io.reprise.broker.model.spi.UpgradeSpi;
 import java.sql.Connection;
@@ -57,8 +57,8 @@ final class SampleBroker implements AutoCloseable {
         return new BrokerDatabase(schema.jdbcUrl(), schema.user(), schema.password());
     }
 
-    BrokerAdapter broker() {
-        return new BrokerAdapter(engine);
+    BrokerSpi broker() {
+        return engine;
     }
 
     FormatLevel level() {

@@ -7,19 +7,14 @@ import io.reprise.broker.it.database.DatabaseDump;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.database.MariaDbSettings;
 import io.reprise.broker.it.suite.BrokerDatabase;
-import io.reprise.broker.model.consumer.DeliveryHandler;
-import io.reprise.broker.model.consumer.RemoteConnection;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.management.ReplayLogSettings;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.message.Message;
@@ -34,13 +29,21 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.session.SessionChange;
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConnectionEnd;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerHandler;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.NetworkReceivers;
+import io.reprise.broker.model.spi.consumer.SynchronousReceiver;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.vpn.Replay;
 import io.reprise.broker.model.vpn.VpnName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -81,14 +84,14 @@ final class SampleData {
     static final EndpointSettings DEFAULTS = EndpointSettings.clientCreated(QUEUE);
 
     private final SampleBroker broker;
-    final MessageVpn vpn;
-    final VpnSpi spi;
-    final VpnAdministration administration;
+    final VpnSpi vpn;
+    final Caller caller;
+    final AdministrationSpi administration;
 
     private SampleData(SampleBroker broker, String vpnName) {
         this.broker = broker;
         vpn = broker.broker().vpn(vpnName);
-        spi = broker.broker().broker().vpn(vpnName);
+        caller = Caller.management(vpnName);
         administration = broker.broker().administration(vpnName);
     }
 
@@ -116,7 +119,7 @@ final class SampleData {
                     broker.broker().createVpn(VpnName.of(SchemaV29Data.PAGED_VPN), VpnSettings.DEFAULTS);
                     new SchemaV29Data(new SampleData(broker, SchemaV29Data.PAGED_VPN)).writePagedLog(sql);
                 }
-                new OriginData(broker.broker().broker()).write();
+                new OriginData(broker.broker()).write();
                 leases = List.of(new SchemaV18Data(first).leaseSlot(), new SchemaV18Data(second).leaseSlot());
             }
             for (SlotLease lease : leases) {
@@ -146,12 +149,21 @@ final class SampleData {
                 .build();
     }
 
-    static Flow bind(MessageVpn vpn, String queue) {
-        return vpn.bind(new BindRequest(QUEUE, queue, "release-test"));
+    Replay replay() {
+        return broker.broker().replay();
     }
 
-    static Delivery next(DeliverySession session) {
-        return Objects.requireNonNull(session.receive(Duration.ofSeconds(30)), "No message was delivered");
+    ConsumerFlow bind(String queue) {
+        return bind(broker.broker(), vpn.name(), queue);
+    }
+
+    static ConsumerFlow bind(BrokerSpi broker, String vpnName, String queue) {
+        return broker.redelivery().bindFlow(Caller.management(vpnName), new BindRequest(QUEUE, queue, "release-test"));
+    }
+
+    static Delivery next(ConsumerSession session) {
+        return Objects.requireNonNull(
+                new SynchronousReceiver(session).receive(Duration.ofSeconds(30)), "No message was delivered");
     }
 
     private void write() throws IOException {
@@ -169,13 +181,13 @@ final class SampleData {
         doubtedDelivery();
         new SchemaV18Data(this).write();
         if (broker.level().allows(FormatLevel.TWO)) {
-            new SchemaV22Data(this, broker.broker().replay(), Caller.management(vpn.name())).write();
+            new SchemaV22Data(this, replay(), caller).write();
         }
         if (broker.level().allows(FormatLevel.THREE)) {
-            new SchemaV24Data(this, broker.broker().broker(), Caller.management(vpn.name())).write();
+            new SchemaV24Data(this, broker.broker(), caller).write();
         }
         if (broker.level().allows(FormatLevel.FOUR)) {
-            new SchemaV27Data(this, broker.broker().replay(), Caller.management(vpn.name())).write();
+            new SchemaV27Data(this, replay(), caller).write();
         }
         if (broker.level().allows(FormatLevel.FIVE)) {
             new SchemaV29Data(this).write();
@@ -202,19 +214,27 @@ final class SampleData {
     private void doubtedDelivery() {
         createQueue("doubted", DEFAULTS);
         publish(message("doubted/1", "open on a lost connection"));
-        try (Flow flow = bind(vpn, "doubted")) {
-            RemoteConnection connection = vpn.openRemoteConnection(ForkJoinPool.commonPool());
+        try (ConsumerFlow flow = bind("doubted")) {
+            NetworkReceivers connection = vpn.openRemoteConnection(ForkJoinPool.commonPool());
             nextRemote(connection, flow);
-            connection.lost();
+            connection.end(ConnectionEnd.LOST);
         }
     }
 
-    static Delivery nextRemote(RemoteConnection connection, Flow flow) {
+    static Delivery nextRemote(NetworkReceivers connection, ConsumerFlow flow) {
         CompletableFuture<Delivery> sent = new CompletableFuture<>();
-        DeliveryHandler handler = new DeliveryHandler() {
+        ConsumerHandler handler = new ConsumerHandler() {
             @Override
             public void onDelivery(Delivery delivery) {
                 sent.complete(delivery);
+            }
+
+            @Override
+            public void onIdle() {}
+
+            @Override
+            public void onError(RuntimeException cause) {
+                sent.completeExceptionally(cause);
             }
 
             @Override
@@ -278,7 +298,7 @@ final class SampleData {
             events.publish(message("replay/1", "event " + i).build());
         }
         vpn.commit(events).orThrow();
-        administration.replays().start(QUEUE, "replay", ReplayRequest.from(new ReplayStart.Beginning()));
+        replay().start(caller, QUEUE, "replay", ReplayRequest.from(new ReplayStart.Beginning()));
         receive("replay", REPLAYED, delivery -> vpn.commit(WorkUnit.acknowledging(delivery)));
         publish(message("replay/1", "event " + LOGGED));
     }
@@ -301,8 +321,8 @@ final class SampleData {
     }
 
     void receive(String queue, int count, Function<Delivery, CommitOutcome> settle) {
-        try (Flow flow = bind(vpn, queue)) {
-            DeliverySession session = flow.openSession();
+        try (ConsumerFlow flow = bind(queue)) {
+            ConsumerSession session = flow.openSession();
             for (int i = 0; i < count; i++) {
                 settle.apply(next(session)).orThrow();
             }

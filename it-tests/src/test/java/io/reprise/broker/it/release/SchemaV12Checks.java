@@ -2,10 +2,11 @@ package io.reprise.broker.it.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.model.consumer.RemoteConnection;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.TransactionState;
+import io.reprise.broker.model.spi.consumer.ConnectionEnd;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import java.util.concurrent.ForkJoinPool;
 import org.junit.jupiter.api.Test;
 
@@ -34,9 +35,10 @@ abstract class SchemaV12Checks extends ReleasedDataTest {
 
     @Test
     void keepsTheFlagThatAConsumerMayHaveSeenAMessage() {
-        try (Flow flow = SampleData.bind(vpn, "doubted");
-                RemoteConnection connection = vpn.openRemoteConnection(ForkJoinPool.commonPool())) {
+        try (ConsumerFlow flow = bind("doubted")) {
+            NetworkReceivers connection = vpn.openRemoteConnection(ForkJoinPool.commonPool());
             assertThat(SampleData.nextRemote(connection, flow).doubted()).isTrue();
+            connection.end(ConnectionEnd.CLOSED);
         }
     }
 }

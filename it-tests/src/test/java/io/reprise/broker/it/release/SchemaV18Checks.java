@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.history.MessageHistory;
 import io.reprise.broker.model.history.MessageHistoryQuery;
 import io.reprise.broker.model.message.MessageBuilder;
@@ -14,6 +13,7 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,8 +27,8 @@ abstract class SchemaV18Checks extends SchemaV12Checks {
 
     @Test
     void givesAGroupToOneSessionAtATime() {
-        try (Flow first = SampleData.bind(vpn, "groups");
-                Flow second = SampleData.bind(vpn, "groups")) {
+        try (ConsumerFlow first = bind("groups");
+                ConsumerFlow second = bind("groups")) {
             assertThat(text(SampleData.next(first.openSession()).message())).isEqualTo("a1");
             assertThat(text(SampleData.next(second.openSession()).message())).isEqualTo("b1");
         }
@@ -59,13 +59,13 @@ abstract class SchemaV18Checks extends SchemaV12Checks {
         assertThat(statistics("scheduled").spooledMsgCount()).isZero();
 
         publish(message("scheduled/1", "due"));
-        administration.replays().start(QUEUE, "scheduled", ReplayRequest.from(new ReplayStart.Beginning()));
+        replay.start(caller, QUEUE, "scheduled", ReplayRequest.from(new ReplayStart.Beginning()));
         assertThat(texts("scheduled", 1)).containsExactly("due");
     }
 
     @Test
     void deliversTheStreamedBody() {
-        try (Flow flow = SampleData.bind(vpn, "streamed")) {
+        try (ConsumerFlow flow = bind("streamed")) {
             assertThat(text(SampleData.next(flow.openSession()).message())).isEqualTo(SchemaV18Data.STREAMED_TEXT);
         }
     }
@@ -82,11 +82,11 @@ abstract class SchemaV18Checks extends SchemaV12Checks {
         Stream<String> events =
                 IntStream.rangeClosed(SampleData.REPLAYED, SampleData.LOGGED).mapToObj(i -> "event " + i);
         List<String> expected = Stream.concat(events, Stream.of("kept")).toList();
-        assertThat(administration.replays().status(QUEUE, "selective").state()).isEqualTo(ReplayState.ACTIVE);
+        assertThat(replay.status(caller, QUEUE, "selective").state()).isEqualTo(ReplayState.ACTIVE);
 
         assertThat(texts("selective", expected.size())).isEqualTo(expected);
 
-        await().until(() -> administration.replays().status(QUEUE, "selective").state() == ReplayState.COMPLETE);
+        await().until(() -> replay.status(caller, QUEUE, "selective").state() == ReplayState.COMPLETE);
     }
 
     @Test

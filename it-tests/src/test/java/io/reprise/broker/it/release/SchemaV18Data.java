@@ -6,7 +6,6 @@ import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnView;
@@ -19,6 +18,7 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.spi.BodyUpload;
 import io.reprise.broker.model.spi.SlotLease;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.io.ByteArrayInputStream;
@@ -105,8 +105,8 @@ record SchemaV18Data(SampleData data) {
         Message headers =
                 Message.to(TopicName.queueTopic("streamed")).bytes(new byte[0]).build();
         Message uploaded = BodyUpload.read(
-                data.spi, headers, new ByteArrayInputStream(STREAMED_TEXT.getBytes(StandardCharsets.UTF_8)));
-        data.spi.commit(WorkUnit.publishing(uploaded)).orThrow();
+                data.vpn, headers, new ByteArrayInputStream(STREAMED_TEXT.getBytes(StandardCharsets.UTF_8)));
+        data.vpn.commit(WorkUnit.publishing(uploaded)).orThrow();
     }
 
     private void divert() {
@@ -123,9 +123,9 @@ record SchemaV18Data(SampleData data) {
                 DEFAULTS.with(EndpointAttributes.MAX_DELIVERED_UNACKED_MSGS_PER_FLOW, 100L),
                 List.of(TopicFilter.of("replay/>"), TopicFilter.of("unselected")));
         data.publish(message("unselected", "kept").priority(0));
-        data.administration
-                .replays()
+        data.replay()
                 .start(
+                        data.caller,
                         QUEUE,
                         "selective",
                         new ReplayRequest(
@@ -147,9 +147,9 @@ record SchemaV18Data(SampleData data) {
 
     /** Begins a shared transaction that answers a request. */
     SlotLease leaseSlot() {
-        try (Flow flow = SampleData.bind(data.vpn, "shared")) {
+        try (ConsumerFlow flow = data.bind("shared")) {
             Delivery request = SampleData.next(flow.openSession());
-            return data.spi.leaseSlot(WorkUnit.acknowledging(request)
+            return data.vpn.leaseSlot(WorkUnit.acknowledging(request)
                     .publish(message("shared/2", "reply").build()));
         }
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RecoveryStatus;
@@ -60,7 +59,7 @@ abstract class SchemaV24Checks extends SchemaV22Checks {
     /** A message's text begins with the letter of its queue. The recovery must drop the repeated receipts. */
     private void assertRedoes(String point, String... texts) {
         for (String expected : texts) {
-            try (Flow flow = SampleData.bind(vpn, point + "-" + expected.charAt(0))) {
+            try (ConsumerFlow flow = bind(point + "-" + expected.charAt(0))) {
                 Delivery delivery = SampleData.next(flow.openSession());
                 assertThat(text(delivery.message())).isEqualTo(expected);
                 vpn.commit(SchemaV24Data.withReceipt(point, delivery)).orThrow();

@@ -92,7 +92,7 @@ record SchemaV24Data(SampleData data, BrokerSpi broker, Caller caller) {
             var delivery = Objects.requireNonNull(session.takeNow(ConsumerSession.NO_TIME_OUT));
             session.present(delivery);
             probing(flow).markOutage(delivery.msgId(), "the mail server is down");
-            data.spi.fail(delivery).await().orThrow();
+            data.vpn.fail(delivery).await().orThrow();
             await().until(() -> probing(flow).pause().isPresent());
         }
     }

@@ -4,7 +4,6 @@ import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.Recoveries;
 import io.reprise.broker.model.replay.RecoveryOptions;
@@ -12,6 +11,7 @@ import io.reprise.broker.model.replay.RecoveryRequest;
 import io.reprise.broker.model.replay.RecoveryRisk;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RecoveryStatus;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import org.junit.jupiter.api.Test;
 
 /** The tests for a database of schema V27 or later. */
@@ -36,7 +36,7 @@ abstract class SchemaV27Checks extends SchemaV24Checks {
     void completesTheRedoInBatches() {
         assertThat(recovery("batched").request().options()).isEqualTo(SchemaV27Data.BATCHES);
 
-        try (Flow flow = SampleData.bind(vpn, "batched")) {
+        try (ConsumerFlow flow = bind("batched")) {
             vpn.commit(SchemaV24Data.withReceipt("batched", SampleData.next(flow.openSession())))
                     .orThrow();
         }

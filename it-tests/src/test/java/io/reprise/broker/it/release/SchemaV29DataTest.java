@@ -3,14 +3,15 @@ package io.reprise.broker.it.release;
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.model.compat.BrokerAdapter;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -33,17 +34,22 @@ class SchemaV29DataTest extends SchemaV27Checks {
 
     @Test
     void deliversAndReplaysMessagesWhoseIndexIsPagedOut() {
-        Broker broker = new BrokerAdapter(spi());
-        VpnAdministration paged = broker.administration(SchemaV29Data.PAGED_VPN);
+        BrokerSpi broker = spi();
+        AdministrationSpi paged = broker.administration(SchemaV29Data.PAGED_VPN);
         String copy = "copy-" + vpn.name();
         paged.createEndpoint(QUEUE, copy, SampleData.DEFAULTS, List.of(TopicFilter.of("held/>")));
 
-        paged.replays().start(QUEUE, copy, ReplayRequest.from(new ReplayStart.Beginning()));
+        broker.replay()
+                .start(
+                        Caller.management(SchemaV29Data.PAGED_VPN),
+                        QUEUE,
+                        copy,
+                        ReplayRequest.from(new ReplayStart.Beginning()));
 
         // This test runs twice, and the first run takes the waiting messages.
         for (String queue : vpn.name().equals(Broker.DEFAULT_VPN) ? List.of("held", copy) : List.of(copy)) {
-            try (Flow flow = SampleData.bind(broker.vpn(SchemaV29Data.PAGED_VPN), queue)) {
-                DeliverySession session = flow.openSession();
+            try (ConsumerFlow flow = SampleData.bind(broker, SchemaV29Data.PAGED_VPN, queue)) {
+                ConsumerSession session = flow.openSession();
                 for (int i = 0; i < SchemaV29Data.COMMITS; i += SchemaV29Data.HELD_INTERVAL) {
                     assertThat(text(SampleData.next(session).message())).isEqualTo(Integer.toString(i));
                 }

@@ -17,9 +17,7 @@ class StoredSettingsTest {
 
         try (SampleBroker broker =
                 SampleBroker.on(Baseline.DATABASE.lines(release.folder()), UpgradePolicy.AUTOMATIC)) {
-            assertThat(recorded)
-                    .isNotEmpty()
-                    .isSubsetOf(StoredSettings.describe(broker.broker().broker()));
+            assertThat(recorded).isNotEmpty().isSubsetOf(StoredSettings.describe(broker.broker()));
         }
     }
 }

@@ -10,10 +10,8 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.DurableSubscription;
 import io.reprise.broker.model.delivery.DurableSubscription.Sharing;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
@@ -24,6 +22,10 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.RedeliverySpi;
+import io.reprise.broker.model.spi.RoutingSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
@@ -67,6 +69,12 @@ class SingletonsIT {
 
     @EJB(lookup = Redelivery.JNDI_NAME)
     private Redelivery redelivery;
+
+    @EJB(lookup = RoutingSpi.JNDI_NAME)
+    private RoutingSpi routingSpi;
+
+    @EJB(lookup = RedeliverySpi.JNDI_NAME)
+    private RedeliverySpi redeliverySpi;
 
     @Resource(lookup = "java:jboss/UserTransaction")
     private UserTransaction transaction;
@@ -117,12 +125,12 @@ class SingletonsIT {
         createQueue("orders", Map.of("maxRedelivery", 2, "deadMsgQueue", "failed"));
         publish("orders");
 
-        try (Flow flow = redelivery.bind(APPLICATION, new BindRequest(QUEUE, "orders", "failing"))) {
-            DeliverySession session = flow.openSession();
+        try (ConsumerFlow flow = redeliverySpi.bindFlow(APPLICATION, new BindRequest(QUEUE, "orders", "failing"))) {
+            ConsumerSession session = flow.openSession();
             for (int attempt = 1; attempt <= 2; attempt++) {
                 Delivery delivery = next(session);
                 assertThat(delivery.deliveryCount()).isEqualTo(attempt);
-                routing.connect(APPLICATION).fail(delivery).await().orThrow();
+                routingSpi.open(APPLICATION).fail(delivery).await().orThrow();
             }
         }
 
@@ -154,7 +162,7 @@ class SingletonsIT {
         try {
             assertDenied(() -> routing.setSubscriptions(stranger, "private", Set.of()));
             assertDenied(() -> replay.start(stranger, QUEUE, "private", EVERYTHING));
-            assertDenied(() -> redelivery.bind(stranger, new BindRequest(QUEUE, "private", "stranger")));
+            assertDenied(() -> redeliverySpi.bindFlow(stranger, new BindRequest(QUEUE, "private", "stranger")));
             assertThat(transaction.getStatus()).isEqualTo(Status.STATUS_ACTIVE);
         } finally {
             transaction.rollback();
@@ -186,7 +194,7 @@ class SingletonsIT {
     }
 
     private Delivery consume(EndpointKind kind, String name) throws Exception {
-        try (Flow flow = redelivery.bind(APPLICATION, new BindRequest(kind, name, "consumer"))) {
+        try (ConsumerFlow flow = redeliverySpi.bindFlow(APPLICATION, new BindRequest(kind, name, "consumer"))) {
             Delivery delivery = next(flow.openSession());
             routing.connect(APPLICATION)
                     .commit(WorkUnit.acknowledging(delivery))
@@ -195,7 +203,7 @@ class SingletonsIT {
         }
     }
 
-    private static Delivery next(DeliverySession session) throws Exception {
+    private static Delivery next(ConsumerSession session) throws Exception {
         Delivery delivery = Objects.requireNonNull(session.take(TIMEOUT), "No message arrived");
         session.present(delivery);
         return delivery;

@@ -42,9 +42,8 @@ class LinkedBodiesTest {
         LargeMessages.publish(sender, "q", CHUNKED);
         InMemoryCluster.Node reader = others.get(1);
 
-        Delivery delivery = TestVpn.next(reader.vpn()
-                .bind(new BindRequest(EndpointKind.QUEUE, "q", "test"))
-                .openSession());
+        Delivery delivery = TestVpn.next(
+                reader.bind(new BindRequest(EndpointKind.QUEUE, "q", "test")).openSession());
         Message inspected = reader.administration()
                 .messages(EndpointKind.QUEUE, "q")
                 .content(delivery.msgId())

@@ -1,19 +1,20 @@
 package io.reprise.broker.engine.cluster.delivery;
 
+import static io.reprise.broker.engine.fixture.Consumers.receiveNow;
+import static io.reprise.broker.engine.fixture.Consumers.takeNow;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static io.reprise.broker.model.testing.Waits.SOON;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.Consumers;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.fixture.QuietHandler;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.consumer.DeliveryHandler;
-import io.reprise.broker.model.consumer.RemoteConnection;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
@@ -24,8 +25,12 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.LockSpi;
+import io.reprise.broker.model.spi.consumer.ConnectionEnd;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.NetworkReceivers;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -58,8 +63,8 @@ class LinkedDeliveryTest {
                     return () -> InstantSource.system().instant().plusMillis(skippedMillis);
                 }
             });
-    private final MessageVpn owner = cluster.node(0).vpn();
-    private final MessageVpn linked = cluster.node(1).vpn();
+    private final TestClient owner = cluster.node(0);
+    private final TestClient linked = cluster.node(1);
 
     @BeforeEach
     void createQueue() {
@@ -73,7 +78,7 @@ class LinkedDeliveryTest {
                                         "accessType", "exclusive", "maxRedelivery", 2L, "respectTtlEnabled", true)),
                         TestVpn.filters("q"));
         for (String text : List.of("a", "b", "c")) {
-            owner.commit(WorkUnit.publishing(TestVpn.message("q", text))).orThrow();
+            owner.vpn().commit(WorkUnit.publishing(TestVpn.message("q", text))).orThrow();
         }
     }
 
@@ -82,8 +87,8 @@ class LinkedDeliveryTest {
         cluster.close();
     }
 
-    private static Flow bind(MessageVpn vpn) {
-        return vpn.bind(new BindRequest(EndpointKind.QUEUE, "q", "test"));
+    private static ConsumerFlow bind(TestClient client) {
+        return client.bind(new BindRequest(EndpointKind.QUEUE, "q", "test"));
     }
 
     /**
@@ -94,8 +99,8 @@ class LinkedDeliveryTest {
         return TestVpn.text(delivery) + ":" + delivery.deliveryCount() + (delivery.doubted() ? "?" : "");
     }
 
-    private static List<String> receive(DeliverySession session, int count) {
-        return Stream.generate(() -> describe(requireNonNull(session.receive(SOON))))
+    private static List<String> receive(ConsumerSession session, int count) {
+        return Stream.generate(() -> describe(requireNonNull(Consumers.receive(session, SOON))))
                 .limit(count)
                 .toList();
     }
@@ -129,12 +134,12 @@ class LinkedDeliveryTest {
 
     @Test
     void lostLinkCountsDeliveriesThatReachedTheApplicationAndFlagsTheOthers() {
-        Flow flow = bind(linked);
-        Flow standby = bind(owner);
+        ConsumerFlow flow = bind(linked);
+        ConsumerFlow standby = bind(owner);
         TemporaryEndpoint temporary = linked.createTemporary(new TemporaryRequest.Queue());
-        DeliverySession session = flow.openSession();
-        session.receiveNow();
-        session.takeNow();
+        ConsumerSession session = flow.openSession();
+        receiveNow(session);
+        takeNow(session);
         assertThat(List.of(flow.isActive(), standby.isActive())).containsExactly(true, false);
 
         cluster.node(1).cut();
@@ -150,13 +155,13 @@ class LinkedDeliveryTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void rejectsTransactionsThatDependOnALostLink(boolean ownerDies) {
-        Delivery delivery = requireNonNull(bind(linked).openSession().receiveNow());
+        Delivery delivery = requireNonNull(receiveNow(bind(linked).openSession()));
         CompletableFuture<Boolean> lost = new CompletableFuture<>();
         LockSpi lock = cluster.node(1)
                 .broker()
                 .coordination()
                 .orElseThrow()
-                .tryLock(linked.name(), "lock", "", () -> lost.complete(true))
+                .tryLock(linked.vpn().name(), "lock", "", () -> lost.complete(true))
                 .orElseThrow();
 
         if (ownerDies) {
@@ -168,56 +173,60 @@ class LinkedDeliveryTest {
         cluster.awaitReady();
 
         Message output = TestVpn.message("q", "output");
-        assertLost(linked.commit(WorkUnit.publishing(output).acknowledge(delivery)));
-        assertLost(linked.commit(lock.fence(WorkUnit.publishing(output))));
+        assertLost(linked.vpn().commit(WorkUnit.publishing(output).acknowledge(delivery)));
+        assertLost(linked.vpn().commit(lock.fence(WorkUnit.publishing(output))));
         assertThat(lost).succeedsWithin(SOON);
         assertThat(backlog("q")).hasSize(3);
     }
 
     @Test
     void anAcknowledgementFetchesTheNextMessageUntilTheConsumerStops() {
-        DeliverySession session = bind(linked).openSession();
-        linked.commit(WorkUnit.acknowledging(requireNonNull(session.receiveNow())))
+        ConsumerSession session = bind(linked).openSession();
+        linked.vpn()
+                .commit(WorkUnit.acknowledging(requireNonNull(receiveNow(session))))
                 .orThrow();
         assertThat(inFlight()).isZero();
 
-        session.takeAhead();
-        linked.commit(WorkUnit.acknowledging(requireNonNull(session.receiveNow())))
+        session.requestReadAhead();
+        linked.vpn()
+                .commit(WorkUnit.acknowledging(requireNonNull(receiveNow(session))))
                 .orThrow();
         soon().until(() -> inFlight() == 1);
         session.cancelWait();
 
         soon().until(() -> inFlight() == 0);
         assertThat(receive(session, 1)).containsExactly("c:1");
-        assertThat(session.receiveNow()).isNull();
+        assertThat(receiveNow(session)).isNull();
     }
 
     @Test
     void aMessageFetchedAheadDoesNotOvertakeAFailedOne() {
-        DeliverySession session = bind(linked).openSession();
-        session.takeAhead();
-        Delivery first = requireNonNull(session.receiveNow());
-        assertThat(linked.commit(WorkUnit.acknowledging(first)
-                        .publish(Message.to(TopicName.queueTopic("missing")).build())))
+        ConsumerSession session = bind(linked).openSession();
+        session.requestReadAhead();
+        Delivery first = requireNonNull(receiveNow(session));
+        assertThat(linked.vpn()
+                        .commit(WorkUnit.acknowledging(first)
+                                .publish(Message.to(TopicName.queueTopic("missing"))
+                                        .build())))
                 .isInstanceOf(CommitOutcome.Rejected.class);
         soon().until(() -> inFlight() == 2);
 
-        linked.fail(first).await().orThrow();
+        linked.vpn().fail(first).await().orThrow();
 
         assertThat(receive(session, 3)).containsExactly("a:2", "b:1", "c:1");
     }
 
     @Test
     void aFailedBatchReturnsUncountedAndIsRetriedSingly() {
-        DeliverySession session = bind(linked).openSession();
-        session.takeAhead();
-        Delivery first = requireNonNull(session.takeNow());
+        ConsumerSession session = bind(linked).openSession();
+        session.requestReadAhead();
+        Delivery first = requireNonNull(takeNow(session));
         session.beginBatch(first);
         List<Delivery> batch =
                 Stream.iterate(first, Objects::nonNull, session::extendBatch).toList();
         assertThat(batch).map(LinkedDeliveryTest::describe).containsExactly("a:1", "b:1", "c:1");
 
-        batch.forEach(session::release);
+        batch.forEach(each -> session.apply(each, DeliveryAction.FAIL));
 
         Delivery again = requireNonNull(session.take(SOON));
         assertThat(describe(again)).isEqualTo("a:1?");
@@ -235,10 +244,10 @@ class LinkedDeliveryTest {
                         .ttlMillis(TTL_MILLIS)
                         .build())
                 .publish(TestVpn.message("q", "g"));
-        owner.commit(unit).orThrow();
-        DeliverySession session = bind(linked).openSession();
-        session.takeAhead();
-        Delivery last = requireNonNull(session.takeNow());
+        owner.vpn().commit(unit).orThrow();
+        ConsumerSession session = bind(linked).openSession();
+        session.requestReadAhead();
+        Delivery last = requireNonNull(takeNow(session));
         session.beginBatch(last);
         for (int size = 1; size < 5; size++) {
             last = requireNonNull(session.extendBatch(last));
@@ -255,19 +264,18 @@ class LinkedDeliveryTest {
     void aMessageThatExpiresWhileARemoteConsumerIsStalledIsNotDelivered() {
         Message brief =
                 Message.to(TopicName.of("q")).text("d").ttlMillis(TTL_MILLIS).build();
-        owner.commit(WorkUnit.publishing(brief).publish(TestVpn.message("q", "e")))
+        owner.vpn()
+                .commit(WorkUnit.publishing(brief).publish(TestVpn.message("q", "e")))
                 .orThrow();
         Queue<Runnable> stalled = new ConcurrentLinkedQueue<>();
         List<String> received = new ArrayList<>();
-        linked.openRemoteConnection(stalled::add)
-                .attach(bind(linked), new DeliveryHandler() {
+        linked.vpn()
+                .openRemoteConnection(stalled::add)
+                .attach(bind(linked), new QuietHandler() {
                     @Override
                     public void onDelivery(Delivery delivery) {
                         received.add(describe(delivery));
                     }
-
-                    @Override
-                    public void onEnd(FlowEnd end) {}
                 })
                 .addCredit(5);
         awaitAllButLastFetched(5);
@@ -286,10 +294,10 @@ class LinkedDeliveryTest {
     void lostRemoteConnectionsCountOnlyThePoisonMessage() {
         for (List<String> expected : List.of(List.of("a:1", "b:1", "c:1"), List.of("a:1?"), List.of("a:2?"))) {
             List<String> received = new CopyOnWriteArrayList<>();
-            RemoteConnection connection = linked.openRemoteConnection(ForkJoinPool.commonPool());
-            try (Flow flow = bind(linked)) {
+            NetworkReceivers connection = linked.vpn().openRemoteConnection(ForkJoinPool.commonPool());
+            try (ConsumerFlow flow = bind(linked)) {
                 connection
-                        .attach(flow, new DeliveryHandler() {
+                        .attach(flow, new QuietHandler() {
                             @Override
                             public void onDelivery(Delivery delivery) {
                                 received.add(describe(delivery));
@@ -302,7 +310,7 @@ class LinkedDeliveryTest {
                         })
                         .addCredit(expected.size());
                 soon().untilAsserted(() -> assertThat(received).isEqualTo(expected));
-                connection.lost();
+                connection.end(ConnectionEnd.LOST);
             }
         }
 

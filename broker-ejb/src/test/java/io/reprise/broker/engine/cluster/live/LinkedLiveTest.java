@@ -21,9 +21,9 @@ import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -47,7 +47,7 @@ class LinkedLiveTest {
     private static final List<TopicFilter> ALL = List.of(TopicFilter.ofDirectSubscriber(">"));
 
     private final InMemoryCluster cluster = InMemoryCluster.start(2);
-    private final MessageVpn vpn = cluster.node(1).vpn();
+    private final VpnSpi vpn = cluster.node(1).vpn();
     private final LiveSubjects live = vpn.live();
     private final Semaphore ready = new Semaphore(0);
 

@@ -13,11 +13,11 @@ import io.reprise.broker.model.live.MirrorRequest;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.UpgradeSpi;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.testing.SubscriberTable;
 import io.reprise.broker.model.testing.SubscriberTable.Rules;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.MessageVpn;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** Tests a mirror on a node that does not own the VPN. */
 class LinkedMirrorTest {
     private final InMemoryCluster cluster = InMemoryCluster.start(2);
-    private final MessageVpn vpn = cluster.node(1).vpn();
+    private final VpnSpi vpn = cluster.node(1).vpn();
     private final Map<String, String> prices = new HashMap<>();
 
     @AfterEach

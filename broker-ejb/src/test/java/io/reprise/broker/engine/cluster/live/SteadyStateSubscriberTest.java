@@ -11,8 +11,8 @@ import io.reprise.broker.model.live.LiveMessageType;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStart;
 import io.reprise.broker.model.live.LiveSubscription;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.testing.Seeds;
 import java.util.HashMap;
 import java.util.Map;
@@ -35,7 +35,7 @@ class SteadyStateSubscriberTest {
         Random random = new Random(Seeds.seed());
         try (InMemoryBroker broker = InMemoryBroker.start();
                 SteadyState steady = SteadyState.of(broker.broker(), 1)) {
-            VpnAdministration administration = broker.administration();
+            AdministrationSpi administration = broker.administration();
             administration.changeVpn(
                     administration.vpn().settings().with(Map.of("maxCacheBytes", 100_000, "maxSnapshots", 500)), -1);
             change(steady, IntStream.range(0, subjects).toArray(), 0);

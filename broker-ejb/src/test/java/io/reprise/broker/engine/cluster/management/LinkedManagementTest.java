@@ -13,12 +13,12 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.management.ReplayLogSettings;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.HealthCheck;
 import java.io.IOException;
@@ -32,8 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LinkedManagementTest {
     private final InMemoryCluster cluster = InMemoryCluster.start(2);
-    private final Broker broker = cluster.node(1).api();
-    private final VpnAdministration vpn = cluster.node(1).administration();
+    private final BrokerSpi broker = cluster.node(1).broker();
+    private final AdministrationSpi vpn = cluster.node(1).administration();
 
     @AfterEach
     void stop() {

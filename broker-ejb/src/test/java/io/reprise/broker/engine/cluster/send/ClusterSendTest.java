@@ -28,11 +28,12 @@ import io.reprise.broker.model.publish.CommitOutcome.Unknown;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.Publisher;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.QueuedPublisher;
 import io.reprise.broker.model.spi.VpnEndListeners;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.HealthCheck;
-import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.model.vpn.VpnName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ class ClusterSendTest {
             InMemoryCluster.start(2, settings -> settings.withCheckpointInterval(Duration.ofHours(1)));
     private final Node owner = cluster.node(0);
     private final Node other = cluster.node(1);
-    private final MessageVpn vpn = other.vpn();
+    private final VpnSpi vpn = other.vpn();
 
     @BeforeEach
     void queue() {
@@ -66,7 +67,7 @@ class ClusterSendTest {
     @Test
     void sendsLargeBodiesInPiecesAndKeepsTheOrder() {
         String large = "0123456789".repeat(100_000);
-        Publisher publisher = vpn.openPublisher(ForkJoinPool.commonPool());
+        Publisher publisher = new QueuedPublisher(vpn, ForkJoinPool.commonPool());
 
         Stream.of("a", large, "b")
                 .map(text -> publisher.submit(unit(text)))
@@ -79,7 +80,7 @@ class ClusterSendTest {
 
     @Test
     void theOwnerChecksTheCallersAccess() {
-        MessageVpn client = other.api().vpn(Broker.DEFAULT_VPN, ClientIdentity.inServer("alice"));
+        VpnSpi client = other.broker().vpn(Broker.DEFAULT_VPN, ClientIdentity.inServer("alice"));
         client.commit(unit("allowed")).orThrow();
 
         owner.administration().changeVpn(VpnSettings.DEFAULTS.with(VpnAttributes.ENABLED, false), -1);
@@ -88,7 +89,7 @@ class ClusterSendTest {
         assertThatThrownBy(
                         () -> client.requirePublish(unit("refused").publishes().get(0)))
                 .hasMessageContaining("is disabled");
-        assertThatThrownBy(() -> other.api().vpn(Broker.DEFAULT_VPN, ClientIdentity.DEFAULT))
+        assertThatThrownBy(() -> other.broker().vpn(Broker.DEFAULT_VPN, ClientIdentity.DEFAULT))
                 .hasMessageContaining("is disabled");
         assertThat(texts(cluster, "q")).containsExactly("allowed");
     }
@@ -97,7 +98,7 @@ class ClusterSendTest {
     void noSendFailsOrIsReorderedDuringARollingRestart() {
         Node sender = cluster.add("node2", "node2");
         cluster.awaitReady();
-        MessageVpn held = sender.vpn();
+        VpnSpi held = sender.vpn();
         List<PendingOutcome> sent = new ArrayList<>();
 
         CompletableFuture<Boolean> restarts = inBackground(() -> {
@@ -212,8 +213,8 @@ class ClusterSendTest {
     void anyNodeCreatesAndDeletesVpns() {
         for (Node node : List.of(owner, other)) {
             node.broker().createVpn(VpnName.of("orders"), VpnSettings.DEFAULTS);
-            List<MessageVpn> held =
-                    List.of(owner.api().vpn("orders"), other.api().vpn("orders"));
+            List<VpnSpi> held =
+                    List.of(owner.broker().vpn("orders"), other.broker().vpn("orders"));
             held.forEach(each -> each.commit(unit("x")).orThrow());
             CompletableFuture<BrokerException> ended = new CompletableFuture<>();
             owner.broker().shared(VpnEndListeners.class, VpnEndListeners::new).add("orders", ended::complete);
@@ -222,7 +223,7 @@ class ClusterSendTest {
 
             held.forEach(each -> assertRejected(each.commit(unit("x")), ErrorCode.NOT_FOUND));
             assertThat(ended.join()).hasMessageContaining("was deleted");
-            assertThatThrownBy(() -> other.api().vpn("orders")).hasMessage("VPN 'orders' does not exist");
+            assertThatThrownBy(() -> other.broker().vpn("orders")).hasMessage("VPN 'orders' does not exist");
         }
     }
 

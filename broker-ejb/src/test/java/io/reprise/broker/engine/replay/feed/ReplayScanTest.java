@@ -1,14 +1,15 @@
 package io.reprise.broker.engine.replay.feed;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -25,11 +26,9 @@ class ReplayScanTest {
             broker.createQueue("q", "rare");
             long before = broker.lastCommitNo();
 
-            broker.administration
-                    .replays()
-                    .start(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+            broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
 
-            DeliverySession session = broker.consume("q");
+            ConsumerSession session = broker.consume("q");
             assertThat(Stream.generate(() -> TestVpn.text(TestVpn.next(session)))
                             .limit(3))
                     .containsExactly("m100", "m1100", "m2100");

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.BackupPosition;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.SlotTrailer;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -38,7 +38,7 @@ class BackupPointTest extends RestorePointFixture {
         create("old");
         publish("q", "again");
         SlotLease stale;
-        try (Flow flow = bind("q")) {
+        try (ConsumerFlow flow = bind("q")) {
             stale = commitNext(flow);
             broker.broker().vpn(VPN).completeSlot(stale.id(), true).await().orThrow();
         }
@@ -63,7 +63,7 @@ class BackupPointTest extends RestorePointFixture {
                 .hasMessageContaining("did not issue");
     }
 
-    private SlotLease commitNext(Flow flow) {
+    private SlotLease commitNext(ConsumerFlow flow) {
         SlotLease lease = broker.broker().vpn(VPN).leaseSlot(WorkUnit.acknowledging(TestVpn.next(flow.openSession())));
         broker.store(VPN).slotTable().write(lease);
         broker.store(VPN).slotTable().commit(lease);

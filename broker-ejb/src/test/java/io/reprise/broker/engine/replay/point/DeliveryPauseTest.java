@@ -4,11 +4,11 @@ import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.fixture.Consumers;
 import io.reprise.broker.engine.slot.SlotLeases;
 import io.reprise.broker.engine.store.InMemorySlots;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointCondition;
 import io.reprise.broker.model.management.EndpointHealth;
@@ -18,6 +18,7 @@ import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.RestorePoint;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.spi.SlotLease;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import java.time.Duration;
 import java.util.List;
@@ -186,8 +187,8 @@ class DeliveryPauseTest extends RestorePointFixture {
     }
 
     private void assertNothingIsDelivered() {
-        try (Flow flow = bind("q")) {
-            assertThat(flow.openSession().receive(Duration.ZERO)).isNull();
+        try (ConsumerFlow flow = bind("q")) {
+            assertThat(Consumers.receive(flow.openSession(), Duration.ZERO)).isNull();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.replay.point;
 
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.commit.VpnCore;
@@ -170,6 +171,6 @@ class RepeatedWorkTest extends RecoveryFixture {
     }
 
     private List<String> brokenBy(ReplayRequest request) {
-        return replays().preview(EndpointKind.QUEUE, "q", request).brokenRestorePoints();
+        return replays().preview(MANAGEMENT, EndpointKind.QUEUE, "q", request).brokenRestorePoints();
     }
 }

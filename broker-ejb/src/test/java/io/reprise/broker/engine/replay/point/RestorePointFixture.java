@@ -1,25 +1,25 @@
 package io.reprise.broker.engine.replay.point;
 
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 
 import io.reprise.broker.engine.fixture.ReceiverFixture;
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayState;
-import io.reprise.broker.model.replay.Replays;
 import io.reprise.broker.model.replay.RestorePoint;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.replay.RestorePoints;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.vpn.Replay;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,8 +53,8 @@ public abstract class RestorePointFixture extends ReceiverFixture {
 
     protected List<String> consume(long count) {
         List<String> texts = new ArrayList<>();
-        try (Flow flow = bind("q")) {
-            DeliverySession session = flow.openSession();
+        try (ConsumerFlow flow = bind("q")) {
+            ConsumerSession session = flow.openSession();
             while (texts.size() < count) {
                 Delivery delivery = TestVpn.next(session);
                 texts.add(TestVpn.text(delivery));
@@ -64,12 +64,12 @@ public abstract class RestorePointFixture extends ReceiverFixture {
         return texts;
     }
 
-    protected Replays replays() {
-        return broker.administration().replays();
+    protected Replay replays() {
+        return broker.replay();
     }
 
     protected void start(String point) {
-        replays().start(EndpointKind.QUEUE, "q", ReplayRequest.since(point));
+        replays().start(MANAGEMENT, EndpointKind.QUEUE, "q", ReplayRequest.since(point));
     }
 
     protected List<String> replay(String point) {
@@ -78,14 +78,15 @@ public abstract class RestorePointFixture extends ReceiverFixture {
 
     /** Runs a replay to its end, which it reaches only if it delivers as many messages as its dry run counts. */
     protected List<String> replay(ReplayRequest request) {
-        long count = replays().preview(EndpointKind.QUEUE, "q", request).matchingMsgs();
-        replays().start(EndpointKind.QUEUE, "q", request);
+        long count =
+                replays().preview(MANAGEMENT, EndpointKind.QUEUE, "q", request).matchingMsgs();
+        replays().start(MANAGEMENT, EndpointKind.QUEUE, "q", request);
         return finish(count);
     }
 
     protected List<String> finish(long count) {
         List<String> texts = consume(count);
-        soon().until(() -> replays().status(EndpointKind.QUEUE, "q").state() == ReplayState.COMPLETE);
+        soon().until(() -> replays().status(MANAGEMENT, EndpointKind.QUEUE, "q").state() == ReplayState.COMPLETE);
         return texts;
     }
 

@@ -38,7 +38,7 @@ class RestorePointRefusalTest extends RestorePointFixture {
 
     @Test
     void aTemporaryQueueCannotBeChosen() {
-        try (TemporaryEndpoint temporary = broker.vpn().createTemporary(new TemporaryRequest.Queue())) {
+        try (TemporaryEndpoint temporary = broker.createTemporary(new TemporaryRequest.Queue())) {
             EndpointNames names = EndpointNames.ofQueues("q", temporary.name());
 
             assertFails(ErrorCode.REPLAY_TEMPORARY_ENDPOINT, () -> points().pause(names, LIMIT));

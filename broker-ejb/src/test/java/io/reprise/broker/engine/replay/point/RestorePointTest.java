@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.management.ReplayLogSettings;
@@ -21,6 +19,8 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.RestorePoint;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.replay.RestorePoints;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,8 +34,8 @@ class RestorePointTest extends RestorePointFixture {
     @Test
     void selectsExactlyWhatWasAcknowledgedSinceRepeatedlyAndAfterATakeover() {
         publish("q", "0", "1", "2", "3", "waiting");
-        try (Flow flow = bind("q")) {
-            DeliverySession session = flow.openSession();
+        try (ConsumerFlow flow = bind("q")) {
+            ConsumerSession session = flow.openSession();
             List<Delivery> open =
                     Stream.generate(() -> TestVpn.next(session)).limit(4).toList();
             Stream.of(3, 1).map(open::get).forEach(this::acknowledge);

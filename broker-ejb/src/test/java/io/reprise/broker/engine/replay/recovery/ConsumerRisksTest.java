@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -13,6 +12,7 @@ import io.reprise.broker.model.replay.RecoveryRequest;
 import io.reprise.broker.model.replay.RecoveryRisk;
 import io.reprise.broker.model.replay.RecoveryRisk.Kind;
 import io.reprise.broker.model.replay.RecoveryState;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +25,7 @@ class ConsumerRisksTest extends RecoveryFixture {
         broker.vpn()
                 .commit(WorkUnit.acknowledging(take("q", 1).get(0)).publish(TestVpn.message("out", text)))
                 .orThrow();
-        flows.forEach(Flow::close);
+        flows.forEach(ConsumerFlow::close);
     }
 
     @Test
@@ -53,7 +53,7 @@ class ConsumerRisksTest extends RecoveryFixture {
     @Test
     void anHttpConsumerIsNamedAlsoWhenItHasGone() {
         publish("r", "a");
-        try (Flow flow = broker.vpn().bind(new BindRequest(EndpointKind.QUEUE, "r", "poller").asHttpConsumer())) {
+        try (ConsumerFlow flow = broker.bind(new BindRequest(EndpointKind.QUEUE, "r", "poller").asHttpConsumer())) {
             acknowledge(TestVpn.next(flow.openSession()));
         }
         broker.reopen(VPN);

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.replay.recovery;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -26,7 +27,7 @@ class DisturbedRecoveryTest extends RecoveryFixture {
         long id = stop("p");
 
         importQueue("'egressEnabled':true,'accessType':'non-exclusive','selector':'n = 1'");
-        assertThat(session("q").receive(Duration.ZERO)).isNull();
+        assertThat(receive(session("q"), Duration.ZERO)).isNull();
         recoveries().redo(id, RecoveryOptions.DEFAULT);
         assertThat(redo(1)).containsExactly("a");
         importQueue("'egressEnabled':true,'accessType':'non-exclusive','respectMsgPriorityEnabled':true");
@@ -55,7 +56,7 @@ class DisturbedRecoveryTest extends RecoveryFixture {
         RecoveryRequest request =
                 new RecoveryRequest("p", EndpointNames.ofQueues("q"), new RecoveryOptions(false, false, true, 0));
         long id = recoveries().begin(request).id();
-        broker.api().definitions().importDocument(DefinitionTexts.ofDefault(""), DefinitionTexts.PRUNE_MESSAGES);
+        broker.broker().definitions().importDocument(DefinitionTexts.ofDefault(""), DefinitionTexts.PRUNE_MESSAGES);
         enableTheLog();
         importQueue("'egressEnabled':true");
         String reason = await(id, RecoveryState.FAILED).reason();
@@ -98,7 +99,7 @@ class DisturbedRecoveryTest extends RecoveryFixture {
     }
 
     private void importQueue(String attributes) {
-        broker.api()
+        broker.broker()
                 .definitions()
                 .importDocument(
                         DefinitionTexts.ofDefault(",'queues':[{'queueName':'q'," + attributes + "}]"),

@@ -1,14 +1,15 @@
 package io.reprise.broker.engine.replay.recovery;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static io.reprise.broker.engine.fixture.TestApplications.bean;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.fixture.TestApplications;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.RecoveryOptions;
@@ -18,6 +19,7 @@ import io.reprise.broker.model.replay.RecoveryRisk;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RestorePointPreview;
 import io.reprise.broker.model.replay.RestorePointRequest;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.management.ApplicationServer;
 import io.reprise.broker.model.spi.management.DeployedApplication;
 import java.time.Duration;
@@ -60,9 +62,9 @@ class FreshStartTest extends RecoveryFixture {
         assertThat(server().asked).containsExactly("shop.war");
         server().failToDeploy("shop.war");
         assertThat(recoveries().get(id).reason()).startsWith("Restart shop.war");
-        soon().until(() -> replays().status(EndpointKind.QUEUE, "q").replayedTxMsgs() == 1);
-        DeliverySession session = session("q");
-        assertThat(session.receive(Duration.ZERO)).isNull();
+        soon().until(() -> replays().status(MANAGEMENT, EndpointKind.QUEUE, "q").replayedTxMsgs() == 1);
+        ConsumerSession session = session("q");
+        assertThat(receive(session, Duration.ZERO)).isNull();
         deployTheShop();
         assertThat(recoveries().get(id).request().options().dropSends()).isTrue();
         assertThat(redo(1, List.of(session))).containsExactly("a");

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.replay.recovery;
 
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,7 +11,6 @@ import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.engine.vpn.EngineInternals;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.replay.BackupPosition;
@@ -21,6 +21,7 @@ import io.reprise.broker.model.replay.RecoveryRequest;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.RestorePointRequest;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import java.util.Collections;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,7 +55,7 @@ class LostWorkTest extends RecoveryFixture {
         points().create(RestorePointRequest.named("other queue").of(EndpointNames.ofQueues("dead")));
         create("lacking");
         assertThat(replays()
-                        .preview(EndpointKind.QUEUE, "q", ReplayRequest.since("p"))
+                        .preview(MANAGEMENT, EndpointKind.QUEUE, "q", ReplayRequest.since("p"))
                         .brokenRestorePoints())
                 .containsExactly("lacking");
         recoverFully("p", 1);
@@ -153,7 +154,7 @@ class LostWorkTest extends RecoveryFixture {
         process("b");
         start("p");
         consume(1);
-        replays().cancel(EndpointKind.QUEUE, "q");
+        replays().cancel(MANAGEMENT, EndpointKind.QUEUE, "q");
         assertThat(create("half").covered()).isTrue();
 
         if (byRecovery) {
@@ -172,18 +173,18 @@ class LostWorkTest extends RecoveryFixture {
     @Test
     void aSingleReplayMayHaveBeenCancelledBeforeTheRestoreAndADryRunReportsTheGap() {
         start("p");
-        replays().cancel(EndpointKind.QUEUE, "q");
+        replays().cancel(MANAGEMENT, EndpointKind.QUEUE, "q");
         create("unknown");
 
         replay("p");
 
         assertThat(covered()).containsExactly("p");
         assertThat(replays()
-                        .preview(EndpointKind.QUEUE, "q", ReplayRequest.since("unknown"))
+                        .preview(MANAGEMENT, EndpointKind.QUEUE, "q", ReplayRequest.since("unknown"))
                         .lostWork())
                 .contains("may lack work or repeat it");
         assertThat(replays()
-                        .preview(EndpointKind.QUEUE, "q", ReplayRequest.since("p"))
+                        .preview(MANAGEMENT, EndpointKind.QUEUE, "q", ReplayRequest.since("p"))
                         .lostWork())
                 .isEmpty();
     }
@@ -191,7 +192,7 @@ class LostWorkTest extends RecoveryFixture {
     @Test
     void theLossOfASingleReplayOutlastsOtherReplays() {
         start("p");
-        replays().cancel(EndpointKind.QUEUE, "q");
+        replays().cancel(MANAGEMENT, EndpointKind.QUEUE, "q");
         create("lacking");
         replay("lacking");
         assertThat(covered()).containsExactly("p", "lacking");
@@ -205,7 +206,7 @@ class LostWorkTest extends RecoveryFixture {
     void aSingleReplayAlsoLosesWhatItDeadLetters() {
         start("p");
         broker.broker().vpn(VPN).reject(take("q", 1).get(0)).await();
-        flows.forEach(Flow::close);
+        flows.forEach(ConsumerFlow::close);
         finish(0);
         create("lacking");
 
@@ -289,7 +290,7 @@ class LostWorkTest extends RecoveryFixture {
             }
             case DEAD_LETTERED -> deadLetterInAnAttempt();
         }
-        flows.forEach(Flow::close);
+        flows.forEach(ConsumerFlow::close);
     }
 
     private void recoverFully(String point, int messages) {

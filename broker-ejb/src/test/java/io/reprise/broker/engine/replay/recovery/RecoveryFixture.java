@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.replay.recovery;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,8 +15,6 @@ import io.reprise.broker.engine.vpn.EngineInternals;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
@@ -32,6 +31,8 @@ import io.reprise.broker.model.replay.ReplayFailure;
 import io.reprise.broker.model.replay.RestorePoint;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.spi.SlotLease;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.vpn.Caller;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ public abstract class RecoveryFixture extends RestorePointFixture {
     protected static final EndpointNames BOTH = EndpointNames.ofQueues("q", "r");
     protected static final RecoveryOptions PARALLEL = new RecoveryOptions(false, true, false, 0);
 
-    protected final List<Flow> flows = new ArrayList<>();
+    protected final List<ConsumerFlow> flows = new ArrayList<>();
 
     @BeforeEach
     protected void backUp() {
@@ -70,7 +71,7 @@ public abstract class RecoveryFixture extends RestorePointFixture {
     }
 
     protected long stop(String point) {
-        flows.forEach(Flow::close);
+        flows.forEach(ConsumerFlow::close);
         long id = recoveries().begin(from(point)).id();
         await(id, RecoveryState.STOPPED);
         return id;
@@ -97,20 +98,19 @@ public abstract class RecoveryFixture extends RestorePointFixture {
                 .toList();
     }
 
-    protected DeliverySession session(String queue) {
+    protected ConsumerSession session(String queue) {
         return session(queue, "");
     }
 
-    protected DeliverySession session(String queue, String selector) {
-        Flow flow = broker.vpn()
-                .bind(new BindRequest(
-                        EndpointKind.QUEUE, queue, "test", selector, Prefetch.NONE, RedeliveryOverride.NONE));
+    protected ConsumerSession session(String queue, String selector) {
+        ConsumerFlow flow = broker.bind(
+                new BindRequest(EndpointKind.QUEUE, queue, "test", selector, Prefetch.NONE, RedeliveryOverride.NONE));
         flows.add(flow);
         return flow.openSession();
     }
 
     protected List<Delivery> take(String queue, int count) {
-        DeliverySession session = session(queue);
+        ConsumerSession session = session(queue);
         return Stream.generate(() -> TestVpn.next(session)).limit(count).toList();
     }
 
@@ -119,9 +119,9 @@ public abstract class RecoveryFixture extends RestorePointFixture {
         return redo(count, Stream.of("r", "r", "q", "q").map(this::session).toList());
     }
 
-    protected List<String> redo(int count, List<DeliverySession> sessions) {
+    protected List<String> redo(int count, List<ConsumerSession> sessions) {
         Supplier<List<Delivery>> poll = () -> sessions.stream()
-                .flatMap(session -> Stream.ofNullable(session.receive(Duration.ZERO)))
+                .flatMap(session -> Stream.ofNullable(receive(session, Duration.ZERO)))
                 .toList();
         List<String> texts = new ArrayList<>();
         while (texts.size() < count) {
@@ -131,7 +131,7 @@ public abstract class RecoveryFixture extends RestorePointFixture {
             texts.add(TestVpn.text(open.get(0)));
             acknowledge(open.get(0));
         }
-        flows.forEach(Flow::close);
+        flows.forEach(ConsumerFlow::close);
         return texts;
     }
 

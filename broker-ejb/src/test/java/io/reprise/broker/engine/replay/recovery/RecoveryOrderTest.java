@@ -1,13 +1,13 @@
 package io.reprise.broker.engine.replay.recovery;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
@@ -18,6 +18,8 @@ import io.reprise.broker.model.replay.RecoveryStatus;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.testing.Seeds;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
@@ -121,8 +123,8 @@ class RecoveryOrderTest extends RecoveryFixture {
         commit(List.of(open.get(1), open.get(0), take("r", 1).get(0)));
         acknowledge(open.get(2));
         long id = recover(RecoveryOptions.DEFAULT);
-        DeliverySession q = session("q");
-        DeliverySession r = session("r");
+        ConsumerSession q = session("q");
+        ConsumerSession r = session("r");
 
         Stream.of(q, q, r)
                 .map(TestVpn::next)
@@ -131,7 +133,7 @@ class RecoveryOrderTest extends RecoveryFixture {
         List<Delivery> again = Stream.of(q, q, r).map(TestVpn::next).toList();
 
         assertThat(again).map(TestVpn::text).containsExactly("a", "b", "c");
-        assertThat(q.receive(Duration.ZERO)).isNull();
+        assertThat(receive(q, Duration.ZERO)).isNull();
         commit(again);
         acknowledge(TestVpn.next(q));
         await(id, RecoveryState.COMPLETE);
@@ -154,7 +156,7 @@ class RecoveryOrderTest extends RecoveryFixture {
     void waitsAtAFailingMessageBeyondItsLimitUntilItIsSkipped() {
         process("poison", "next");
         long id = recover(RecoveryOptions.DEFAULT);
-        DeliverySession session = session("q");
+        ConsumerSession session = session("q");
         for (int attempt = 0; attempt < 5; attempt++) {
             Delivery delivery = TestVpn.next(session);
             assertThat(TestVpn.text(delivery)).isEqualTo("poison");
@@ -223,7 +225,7 @@ class RecoveryOrderTest extends RecoveryFixture {
         process("redone");
         publish("q", "new");
         recover(drops ? RecoveryOptions.DROP_SENDS : RecoveryOptions.DEFAULT);
-        DeliverySession session = session("q");
+        ConsumerSession session = session("q");
 
         for (int n = 0; n < 2; n++) {
             Delivery input = TestVpn.next(session);
@@ -261,7 +263,7 @@ class RecoveryOrderTest extends RecoveryFixture {
         broker.administration().createEndpoint(EndpointKind.QUEUE, "export", TestVpn.queue(), List.of());
         publish("q", "order");
         vpn.commit(WorkUnit.acknowledging(take("q", 1).get(0)).publish(export)).orThrow();
-        flows.forEach(Flow::close);
+        flows.forEach(ConsumerFlow::close);
         broker.administration().deleteEndpoint(EndpointKind.QUEUE, "export");
         long id = recover(RecoveryOptions.DROP_SENDS);
 
@@ -277,7 +279,7 @@ class RecoveryOrderTest extends RecoveryFixture {
         publish("q", "waiting", "c", "b", "a");
         List<Delivery> open = take("q", 4);
         Stream.of(3, 2, 1).map(open::get).forEach(this::acknowledge);
-        flows.forEach(Flow::close);
+        flows.forEach(ConsumerFlow::close);
         start("p");
 
         assertThat(take("q", 3)).map(TestVpn::text).containsExactly("a", "b", "c");
@@ -293,14 +295,14 @@ class RecoveryOrderTest extends RecoveryFixture {
         publish("q", "d", "b", "c", "a");
         List<Delivery> open = take("q", 4);
         Stream.of(3, 1, 2, 0).map(open::get).forEach(this::acknowledge);
-        flows.forEach(Flow::close);
+        flows.forEach(ConsumerFlow::close);
         start("p");
         String selector = kind.equals("selector") ? "n IS NULL" : "";
-        DeliverySession first = session("q", selector);
+        ConsumerSession first = session("q", selector);
         Delivery returning = TestVpn.next(first);
 
-        DeliverySession other = partitioned ? flows.get(flows.size() - 1).openSession() : session("q", "n = 1");
-        assertThat(other.receive(Duration.ZERO)).isNull();
+        ConsumerSession other = partitioned ? flows.get(flows.size() - 1).openSession() : session("q", "n = 1");
+        assertThat(receive(other, Duration.ZERO)).isNull();
         broker.vpn().fail(returning).await();
 
         assertThat(redo(4, List.of(first))).containsExactly("a", "b", "c", "d");
@@ -310,7 +312,7 @@ class RecoveryOrderTest extends RecoveryFixture {
     @ValueSource(booleans = {false, true})
     void aSingleReplayKeepsTheOrderOfMessagesThatWaitForTheirGroupOrKey(boolean partitioned) {
         replayOneGroup(partitioned, List.of("d", "b", "c", "a"), List.of(3, 1, 2, 0));
-        DeliverySession session = session("q");
+        ConsumerSession session = session("q");
 
         failAndLetTheRestWait(session);
 
@@ -321,10 +323,11 @@ class RecoveryOrderTest extends RecoveryFixture {
     @ValueSource(booleans = {false, true})
     void newMessagesStayBehindTheReplayedOnesThatWaitForTheirGroupOrKey(boolean partitioned) {
         replayOneGroup(partitioned, List.of("b", "a", "c", "d", "new"), List.of(1, 0, 2, 3));
-        DeliverySession session = session("q");
+        ConsumerSession session = session("q");
         failAndLetTheRestWait(session);
         acknowledge(TestVpn.next(session));
-        soon().until(() -> replays().status(EndpointKind.QUEUE, "q").state() == ReplayState.PENDING_COMPLETE);
+        soon().until(() ->
+                replays().status(MANAGEMENT, EndpointKind.QUEUE, "q").state() == ReplayState.PENDING_COMPLETE);
 
         failAndLetTheRestWait(session);
 
@@ -353,13 +356,13 @@ class RecoveryOrderTest extends RecoveryFixture {
                         .build()))
                 .orThrow());
         consumed.stream().map(take("q", consumed.size())::get).forEach(this::acknowledge);
-        flows.forEach(Flow::close);
+        flows.forEach(ConsumerFlow::close);
         start("p");
     }
 
-    private void failAndLetTheRestWait(DeliverySession session) {
+    private void failAndLetTheRestWait(ConsumerSession session) {
         broker.vpn().fail(TestVpn.next(session)).await();
-        assertThat(session.receive(Duration.ZERO)).isNull();
+        assertThat(receive(session, Duration.ZERO)).isNull();
         broker.advance(Duration.ofSeconds(5));
     }
 
@@ -375,7 +378,7 @@ class RecoveryOrderTest extends RecoveryFixture {
         List<Delivery> work = new ArrayList<>(take("q", 1_500));
         Collections.shuffle(work, new Random(Seeds.seed()));
         work.forEach(this::acknowledge);
-        flows.forEach(Flow::close);
+        flows.forEach(ConsumerFlow::close);
         start("p");
 
         List<CompletableFuture<List<String>>> parts = IntStream.range(0, 3)

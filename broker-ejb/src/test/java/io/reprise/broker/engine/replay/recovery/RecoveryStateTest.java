@@ -1,6 +1,8 @@
 package io.reprise.broker.engine.replay.recovery;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,7 +10,6 @@ import io.reprise.broker.engine.fixture.FakeTransactionLog;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
 import io.reprise.broker.model.delivery.DurableSubscription;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
@@ -63,9 +64,9 @@ class RecoveryStateTest extends RecoveryFixture {
         long id = stop("p");
         set("egressEnabled", true);
         broker.reopen(VPN);
-        DeliverySession session = session("q");
+        ConsumerSession session = session("q");
 
-        assertThat(session.receive(Duration.ZERO)).isNull();
+        assertThat(receive(session, Duration.ZERO)).isNull();
         assertThatThrownBy(() -> start("p")).hasMessageContaining("during recovery 1");
         assertThatThrownBy(() -> recoveries().begin(new RecoveryRequest("p", EndpointNames.ofQueues("q"), PARALLEL)))
                 .hasMessageContaining("Include all");
@@ -138,7 +139,7 @@ class RecoveryStateTest extends RecoveryFixture {
     @Test
     void isRefusedWhileAnotherReplayRunsAndLaterWarnsOfItsDeliveries() {
         process("a");
-        replays().start(EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+        replays().start(MANAGEMENT, EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
 
         assertThatThrownBy(() -> stop("p")).hasMessageContaining("A replay to queue 'q' is running");
         assertThat(recoveries().preview(from("p")).warnings().get(0)).contains("A replay to queue 'q' is running");
@@ -194,7 +195,7 @@ class RecoveryStateTest extends RecoveryFixture {
         process("a");
         long id = recover(RecoveryOptions.DEFAULT);
 
-        assertThatThrownBy(() -> replays().cancel(EndpointKind.QUEUE, "q"))
+        assertThatThrownBy(() -> replays().cancel(MANAGEMENT, EndpointKind.QUEUE, "q"))
                 .hasMessageContaining("reprise recovery cancel");
 
         assertThat(redo(1)).containsExactly("a");
@@ -233,7 +234,7 @@ class RecoveryStateTest extends RecoveryFixture {
 
         failTheReplay();
 
-        assertThat(session("r").receive(Duration.ZERO)).isNull();
+        assertThat(receive(session("r"), Duration.ZERO)).isNull();
         assertThat(await(id, RecoveryState.FAILED).reason()).contains("queue 'q'");
         soon().until(() -> broker.ownerAlarms().isActive(AlarmCode.RECOVERY_FAILED, VPN, ""));
         recover(RecoveryOptions.DEFAULT);
@@ -321,8 +322,7 @@ class RecoveryStateTest extends RecoveryFixture {
                         "q",
                         EndpointSettings.clientCreated(EndpointKind.TOPIC_ENDPOINT),
                         TestVpn.filters("q"));
-        DeliverySession subscriber = broker.vpn()
-                .bind(new BindRequest(EndpointKind.TOPIC_ENDPOINT, "q", "test"))
+        ConsumerSession subscriber = broker.bind(new BindRequest(EndpointKind.TOPIC_ENDPOINT, "q", "test"))
                 .openSession();
         process("to both");
         acknowledge(TestVpn.next(subscriber));
@@ -332,7 +332,7 @@ class RecoveryStateTest extends RecoveryFixture {
         recoveries().redo(id, RecoveryOptions.DEFAULT);
 
         Delivery first = take("q", 1).get(0);
-        assertThat(subscriber.receive(Duration.ZERO)).isNull();
+        assertThat(receive(subscriber, Duration.ZERO)).isNull();
         acknowledge(first);
         acknowledge(TestVpn.next(subscriber));
 
@@ -349,6 +349,7 @@ class RecoveryStateTest extends RecoveryFixture {
         } else {
             replays()
                     .start(
+                            MANAGEMENT,
                             EndpointKind.QUEUE,
                             "q",
                             ReplayRequest.consumedIn(

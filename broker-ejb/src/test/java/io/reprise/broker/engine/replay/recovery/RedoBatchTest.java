@@ -1,12 +1,12 @@
 package io.reprise.broker.engine.replay.recovery;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
@@ -212,7 +212,7 @@ class RedoBatchTest extends RecoveryFixture {
             WorkUnit unit = WorkUnit.acknowledging(take(text.substring(0, 1), 1).get(0));
             onMessage.accept(text, unit);
             broker.vpn().commit(unit).orThrow();
-            flows.forEach(Flow::close);
+            flows.forEach(ConsumerFlow::close);
         }
     }
 
@@ -236,7 +236,7 @@ class RedoBatchTest extends RecoveryFixture {
     /** Returns what further consumers get. */
     private List<Delivery> take(String... queues) {
         return Stream.of(queues)
-                .flatMap(queue -> Stream.ofNullable(session(queue).receive(Duration.ZERO)))
+                .flatMap(queue -> Stream.ofNullable(receive(session(queue), Duration.ZERO)))
                 .toList();
     }
 

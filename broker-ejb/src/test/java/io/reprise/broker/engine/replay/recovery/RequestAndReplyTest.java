@@ -2,13 +2,13 @@ package io.reprise.broker.engine.replay.recovery;
 
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static io.reprise.broker.engine.fixture.TestApplications.bean;
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.TestApplications;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
@@ -21,6 +21,7 @@ import io.reprise.broker.model.replay.RecoveryRisk;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RecoveryStatus;
 import io.reprise.broker.model.replay.RestorePointRequest;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.List;
@@ -72,11 +73,11 @@ class RequestAndReplyTest extends RecoveryFixture {
         sendRequest(text, replyTo);
         answer(text);
         acknowledge(sample);
-        flows.forEach(Flow::close);
+        flows.forEach(ConsumerFlow::close);
     }
 
     private long begin(EndpointNames names) {
-        flows.forEach(Flow::close);
+        flows.forEach(ConsumerFlow::close);
         long id = recoveries().begin(request(names)).id();
         await(id, RecoveryState.STOPPED);
         return id;
@@ -196,7 +197,7 @@ class RequestAndReplyTest extends RecoveryFixture {
         long id = recoveries().begin(request(WITHOUT_R)).id();
         answer("new");
         broker.vpn().commit(WorkUnit.acknowledging(waiting));
-        flows.forEach(Flow::close);
+        flows.forEach(ConsumerFlow::close);
         await(id, RecoveryState.STOPPED);
 
         assertRedoneWithANewRequest(redo(id, RecoveryOptions.DEFAULT));
@@ -237,7 +238,7 @@ class RequestAndReplyTest extends RecoveryFixture {
         String asSent = WITHOUT_R.queues().get(0);
 
         assertThatThrownBy(() -> EndpointName.of(asSent)).isInstanceOf(BrokerException.class);
-        assertThatThrownBy(() -> replays().cancel(EndpointKind.QUEUE, asSent))
+        assertThatThrownBy(() -> replays().cancel(MANAGEMENT, EndpointKind.QUEUE, asSent))
                 .hasMessageContaining("needs release 1.5");
     }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.RetiredFormats;
 import io.reprise.broker.engine.log.SendsDigest;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.erasure.ErasureCriteria;
 import io.reprise.broker.model.erasure.ErasureState;
 import io.reprise.broker.model.erasure.Erasures;
@@ -21,6 +20,7 @@ import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RecoveryStatus;
 import io.reprise.broker.model.spi.BodyUpload;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
 import java.io.IOException;
@@ -43,7 +43,7 @@ class SendsCheckTest extends RecoveryFixture {
     }
 
     private WorkUnit work(int consumed, Message... sends) {
-        flows.forEach(Flow::close);
+        flows.forEach(ConsumerFlow::close);
         WorkUnit unit = new WorkUnit();
         take("q", consumed).forEach(unit::acknowledge);
         Stream.of(sends).forEach(unit::publish);

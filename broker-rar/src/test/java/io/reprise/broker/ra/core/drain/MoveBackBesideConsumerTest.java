@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.core.drain;
 
+import static io.reprise.broker.engine.fixture.Consumers.receiveNow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
@@ -7,8 +8,6 @@ import io.reprise.broker.engine.fixture.LogLines;
 import io.reprise.broker.engine.redelivery.ExportedMessages;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.VpnAttributes;
@@ -16,6 +15,8 @@ import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.transfer.ArtemisDrain;
 import io.reprise.broker.model.spi.transfer.EndpointKey;
 import io.reprise.broker.model.topic.TopicName;
@@ -71,10 +72,9 @@ class MoveBackBesideConsumerTest {
         }
         publish("a", "b", "c");
         List<Delivery> received = new ArrayList<>();
-        try (Flow flow = bind(CLIENT);
-                DeliverySession session = flow.openSession()) {
-            artemis.afterAppend =
-                    () -> Optional.ofNullable(session.receiveNow()).ifPresent(received::add);
+        try (ConsumerFlow flow = bind(CLIENT);
+                ConsumerSession session = flow.openSession()) {
+            artemis.afterAppend = () -> Optional.ofNullable(receiveNow(session)).ifPresent(received::add);
 
             moveBack();
         }
@@ -87,7 +87,7 @@ class MoveBackBesideConsumerTest {
     @Test
     void anIdleConsumerOfManagementCodeStaysAndDoesNotDelayTheMove() {
         publish("a");
-        try (Flow flow = bind(MANAGEMENT)) {
+        try (ConsumerFlow flow = bind(MANAGEMENT)) {
             moveBack();
 
             assertThat(inArtemis()).containsExactly("a");
@@ -98,10 +98,10 @@ class MoveBackBesideConsumerTest {
     @Test
     void aCopiedMessageThatManagementCodeHasTakenIsReported() {
         publish("a", "b");
-        try (Flow flow = bind(MANAGEMENT);
-                DeliverySession session = flow.openSession()) {
+        try (ConsumerFlow flow = bind(MANAGEMENT);
+                ConsumerSession session = flow.openSession()) {
             artemis.afterAppend = () -> broker.vpn()
-                    .commit(WorkUnit.acknowledging(Objects.requireNonNull(session.receiveNow())))
+                    .commit(WorkUnit.acknowledging(Objects.requireNonNull(receiveNow(session))))
                     .orThrow();
 
             moveBack();
@@ -113,7 +113,7 @@ class MoveBackBesideConsumerTest {
 
     @Test
     void anOperatorWhoDisablesTheVpnForAMomentEndsNoFlow() {
-        try (Flow flow = bind(CLIENT)) {
+        try (ConsumerFlow flow = bind(CLIENT)) {
             broker.administration().changeVpn(VpnSettings.DEFAULTS.with(VpnAttributes.ENABLED, false), -1);
             broker.administration().changeVpn(VpnSettings.DEFAULTS, -1);
 
@@ -123,8 +123,8 @@ class MoveBackBesideConsumerTest {
         }
     }
 
-    private Flow bind(Caller caller) {
-        return broker.api().redelivery().bind(caller, new BindRequest(QUEUE.kind(), QUEUE.name(), "shop"));
+    private ConsumerFlow bind(Caller caller) {
+        return broker.broker().redelivery().bindFlow(caller, new BindRequest(QUEUE.kind(), QUEUE.name(), "shop"));
     }
 
     private void publish(String... texts) {

@@ -275,7 +275,7 @@ class RunAheadTest {
 
         finish();
 
-        assertThat(ScriptedBean.deadLetters(engine.vpn())).isEqualTo(Map.of(poison, 2));
+        assertThat(ScriptedBean.deadLetters(engine)).isEqualTo(Map.of(poison, 2));
         assertThat(received).filteredOn(text -> text.contains("!")).containsExactly(poison + "!2");
     }
 

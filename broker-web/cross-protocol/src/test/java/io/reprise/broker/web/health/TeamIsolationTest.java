@@ -84,8 +84,8 @@ class TeamIsolationTest {
     }
 
     private void fill(String vpn, String queue, int messages) {
-        broker.api().createVpn(new VpnName(vpn), VpnSettings.DEFAULTS);
-        broker.api()
+        broker.broker().createVpn(new VpnName(vpn), VpnSettings.DEFAULTS);
+        broker.broker()
                 .administration(vpn)
                 .createEndpoint(
                         EndpointKind.QUEUE,
@@ -96,7 +96,7 @@ class TeamIsolationTest {
                 .property(GROUP, "group")
                 .text("x")
                 .build();
-        broker.api()
+        broker.broker()
                 .vpn(vpn)
                 .commit(new WorkUnit().withPublishes(Collections.nCopies(messages, message)))
                 .orThrow();

@@ -8,7 +8,6 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.management.ReplayLogSettings;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.object.ObjectKind;
@@ -16,6 +15,7 @@ import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.object.ObjectView;
 import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.model.settings.AttributeList;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.ArrayDeque;
@@ -166,7 +166,7 @@ final class Configuration {
                         administration.createEndpoint(EndpointKind.QUEUE, queue, initialSettings.get(queue), filters));
     }
 
-    private void onEndpoint(String endpoint, String verb, Consumer<VpnAdministration> change) {
+    private void onEndpoint(String endpoint, String verb, Consumer<AdministrationSpi> change) {
         recordEndpoint(endpoint, apply(verb + " " + endpoint, change));
     }
 
@@ -306,7 +306,7 @@ final class Configuration {
     }
 
     /** Returns the time of the request. */
-    private long apply(String description, Consumer<VpnAdministration> change) {
+    private long apply(String description, Consumer<AdministrationSpi> change) {
         long requestedMillis = Journal.now();
         round.journal.note("operator", description);
         try {

@@ -5,7 +5,7 @@ import io.reprise.broker.model.history.MessageEvent;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.management.MessageView;
-import io.reprise.broker.model.management.VpnAdministration;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,7 +122,7 @@ final class Operator {
         }
     }
 
-    private EndpointMessages messages(VpnAdministration administration) {
+    private EndpointMessages messages(AdministrationSpi administration) {
         return administration.messages(Vpn.kind(endpoint), endpoint);
     }
 

@@ -1,18 +1,17 @@
 package io.reprise.broker.web.simulation;
 
 import io.reprise.broker.engine.fixture.BrokerNode;
-import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.EndpointView;
-import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.replay.ReplayStatus;
+import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.mqtt.MqttSessions;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.HealthCheck;
 import io.reprise.broker.model.vpn.VpnName;
@@ -62,12 +61,12 @@ final class Vpn {
         return endpoint.contains(".") ? EndpointKind.TOPIC_ENDPOINT : EndpointKind.QUEUE;
     }
 
-    Broker broker() {
-        return new BrokerAdapter(nodes.broker(dice));
+    BrokerSpi broker() {
+        return nodes.broker(dice);
     }
 
     /** Repeats a call until it succeeds or is refused for a reason other than an outage. */
-    <T> T call(Function<VpnAdministration, T> call) {
+    <T> T call(Function<AdministrationSpi, T> call) {
         long deadlineMillis = Journal.now() + Round.TIMEOUT.toMillis();
         while (true) {
             try {
@@ -83,7 +82,7 @@ final class Vpn {
         }
     }
 
-    void run(Consumer<VpnAdministration> action) {
+    void run(Consumer<AdministrationSpi> action) {
         call(administration -> {
             action.accept(administration);
             return true;

@@ -4,12 +4,11 @@ import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
-import io.reprise.broker.model.delivery.DeliverySession;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.DeadLetterFilter;
 import io.reprise.broker.model.management.EndpointMessages;
@@ -17,7 +16,9 @@ import io.reprise.broker.model.management.MessageMatches;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.search.MessageSearch;
 import io.reprise.broker.model.spi.LineQuery;
-import io.reprise.broker.model.vpn.MessageVpn;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestEngine;
 import io.reprise.broker.web.TestResponse;
@@ -135,12 +136,12 @@ class DeadLetterLinesTest {
         fail(List.of(DIVISION));
         fail(names(0, 1_000, TARIFF));
         fail(names(0, 1_000, TARIFF));
-        try (Flow flow =
-                cluster.owner("default").vpn().bind(new BindRequest(EndpointKind.QUEUE, "#DEAD_MSG_QUEUE", "audit"))) {
-            DeliverySession session = flow.openSession();
+        try (ConsumerFlow flow =
+                cluster.owner("default").bind(new BindRequest(EndpointKind.QUEUE, "#DEAD_MSG_QUEUE", "audit"))) {
+            ConsumerSession session = flow.openSession();
             Delivery delivery = TestVpn.next(session);
             delivery.recordFailure(new DeliveryFailure("java.io.IOException", "The archive is full"));
-            session.release(delivery);
+            session.apply(delivery, DeliveryAction.FAIL);
             soon().until(() -> get("admin", "msgs?count=1").text().contains("The archive is full"));
         }
         if (ownerIsEarlier) {
@@ -186,16 +187,18 @@ class DeadLetterLinesTest {
     }
 
     private void fail(List<DeliveryFailure> failures) {
-        MessageVpn vpn = cluster.owner("default").vpn();
+        TestClient client = cluster.owner("default");
         EndpointMessages dead = server.vpn().messages(EndpointKind.QUEUE, "#DEAD_MSG_QUEUE");
         long expected = dead.count() + failures.size();
-        try (Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, "q", "bean"))) {
-            DeliverySession session = flow.openSession();
+        try (ConsumerFlow flow = client.bind(new BindRequest(EndpointKind.QUEUE, "q", "bean"))) {
+            ConsumerSession session = flow.openSession();
             for (DeliveryFailure failure : failures) {
-                vpn.commit(WorkUnit.publishing(TestVpn.message("t", "x"))).orThrow();
+                client.vpn()
+                        .commit(WorkUnit.publishing(TestVpn.message("t", "x")))
+                        .orThrow();
                 Delivery delivery = TestVpn.next(session);
                 delivery.recordFailure(failure);
-                session.release(delivery);
+                session.apply(delivery, DeliveryAction.FAIL);
             }
             soon().until(() -> dead.count() == expected);
         }

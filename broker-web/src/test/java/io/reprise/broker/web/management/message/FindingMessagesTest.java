@@ -1,17 +1,18 @@
 package io.reprise.broker.web.management.message;
 
+import static io.reprise.broker.engine.fixture.Consumers.receive;
 import static io.reprise.broker.model.testing.Waits.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestResponse;
 import io.reprise.broker.web.semp.SempCall;
@@ -153,11 +154,11 @@ class FindingMessagesTest {
 
     @Test
     void headersAndExceptionsNeedTheBrowseRole() {
-        MessageVpn vpn = server.engine().api().vpn("default");
-        try (Flow flow = vpn.bind(new BindRequest(EndpointKind.QUEUE, "orders", "shop"))) {
-            Delivery delivery = Objects.requireNonNull(flow.openSession().receive(SOON));
+        TestClient client = TestClient.of(server.engine().broker());
+        try (ConsumerFlow flow = client.bind(new BindRequest(EndpointKind.QUEUE, "orders", "shop"))) {
+            Delivery delivery = Objects.requireNonNull(receive(flow.openSession(), SOON));
             delivery.recordFailure(new DeliveryFailure("shop.Declined", "card 1234"));
-            vpn.fail(delivery).await().orThrow();
+            client.vpn().fail(delivery).await().orThrow();
         }
 
         assertThat(server.as("browser").get(VPN + "msgHistories?msgId=1").text())

@@ -1,5 +1,6 @@
 package io.reprise.broker.web.management.replay;
 
+import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -80,11 +81,15 @@ class ReplayActionsTest {
     }
 
     private void replayWholeLog() {
-        server.vpn().replays().start(EndpointKind.QUEUE, "a/b", ReplayRequest.from(new ReplayStart.Beginning()));
+        server.broker()
+                .replay()
+                .start(MANAGEMENT, EndpointKind.QUEUE, "a/b", ReplayRequest.from(new ReplayStart.Beginning()));
         Awaitility.await()
-                .until(() ->
-                        server.vpn().replays().status(EndpointKind.QUEUE, "a/b").state()
-                                == ReplayState.PENDING_COMPLETE);
+                .until(() -> server.broker()
+                                .replay()
+                                .status(MANAGEMENT, EndpointKind.QUEUE, "a/b")
+                                .state()
+                        == ReplayState.PENDING_COMPLETE);
     }
 
     @ParameterizedTest
@@ -407,7 +412,9 @@ class ReplayActionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"{}", "{'forceComplete':true}", "{'forceComplete':false}"})
     void cancelsARunningReplay(String body) {
-        server.vpn().replays().start(EndpointKind.QUEUE, "a/b", ReplayRequest.from(new ReplayStart.Beginning()));
+        server.broker()
+                .replay()
+                .start(MANAGEMENT, EndpointKind.QUEUE, "a/b", ReplayRequest.from(new ReplayStart.Beginning()));
         TestResponse answer = putAction("operator", QUEUE + "/cancelReplay", body);
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
