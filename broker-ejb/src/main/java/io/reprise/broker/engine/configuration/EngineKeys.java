@@ -79,8 +79,7 @@ public final class EngineKeys {
             100,
             60_000,
             1_000,
-            "Interval of the background tasks for expiry, reclaiming space, compaction and ownership checks."
-                    + " Its former name, `reprise.engine.dutyInterval`, also works.");
+            "Interval of the background tasks for expiry, reclaiming space, compaction and ownership checks.");
     public static final Attribute<Long> LEAST_MARK_AGE = number(
             "reprise.engine.leastMarkAge",
             "ms",
@@ -175,10 +174,6 @@ public final class EngineKeys {
             OnConflict.KEEP.word(),
             "How to handle an existing object that differs from the definitions file: keep it, replace "
                     + "it, merge the settings that the file names, or fail and apply nothing.");
-
-    static {
-        ALL.declareFormerName("reprise.engine.dutyInterval", BACKGROUND_TASK_INTERVAL);
-    }
 
     private EngineKeys() {}
 

@@ -10,22 +10,15 @@ import io.reprise.broker.model.documentation.MarkdownTable;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.settings.Attribute;
-import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the engine's settings are declared once, and validated together when they are read. */
 class ConfigurationTest {
-    private static final String FORMER_NAME = "reprise.engine.dutyInterval";
-    private static final String NEW_NAME = "reprise.engine.maintenanceInterval";
-
     @Test
     void unsetValuesAreTheDeclaredDefaults() {
         Configuration configuration = Configuration.read(new Properties());
@@ -123,33 +116,10 @@ class ConfigurationTest {
     }
 
     @Test
-    void acceptsAFormerNameWithAWarning() {
-        List<String> warnings = new ArrayList<>();
-        Logger log = Logger.getLogger(AttributeList.class.getName());
-        log.setFilter(line -> warnings.add(line.getLevel() + " " + line.getMessage()));
-        try {
-            assertThat(Configuration.read(Map.of(FORMER_NAME, "700")))
-                    .isEqualTo(Configuration.read(Map.of(NEW_NAME, "700")));
-        } finally {
-            log.setFilter(null);
-        }
-
-        assertThat(warnings).singleElement().asString().contains("WARNING", FORMER_NAME, NEW_NAME);
-    }
-
-    @Test
-    void acceptsBothNamesOnlyWithTheSameValue() {
-        assertThat(Configuration.read(Map.of(FORMER_NAME, " 0700", NEW_NAME, "700"))
-                        .number(EngineKeys.BACKGROUND_TASK_INTERVAL))
-                .isEqualTo(700);
-        assertThatThrownBy(() -> Configuration.read(Map.of(FORMER_NAME, "700", NEW_NAME, "1000")))
-                .hasMessageContainingAll(FORMER_NAME + " = 700", NEW_NAME + " = 1000");
-    }
-
-    @Test
-    void reportsAnInvalidValueUnderTheNameThatWasGiven() {
-        assertThatThrownBy(() -> Configuration.read(Map.of(FORMER_NAME, "5")))
-                .hasMessageContaining(FORMER_NAME + " = 5; allowed: 100–60000 ms");
+    void refusesAnUnknownNameAndQuotesIt() {
+        assertThatThrownBy(() -> Configuration.read(Map.of("reprise.engine.dutyInterval", "700")))
+                .hasMessageContaining("reprise.engine.dutyInterval = '700'; allowed: only attributes")
+                .hasMessageNotContaining("Did you mean");
     }
 
     @Test

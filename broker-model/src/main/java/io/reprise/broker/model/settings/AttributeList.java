@@ -1,7 +1,5 @@
 package io.reprise.broker.model.settings;
 
-import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.logging.SafeLogger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -9,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -18,12 +15,9 @@ import org.jspecify.annotations.Nullable;
  * are derived from it. A list is filled during its owning class's initialisation, and is not changed afterwards.
  */
 public final class AttributeList {
-    private static final System.Logger LOG = SafeLogger.of(AttributeList.class);
-
     private final String objectType;
     private final Map<String, Attribute<?>> byName = new LinkedHashMap<>();
     private final Map<String, String> unsupportedDefaults = new LinkedHashMap<>();
-    private final Map<String, Attribute<?>> byFormerName = new LinkedHashMap<>();
 
     /**
      * @param objectType the kind of object as named in error messages, e.g. {@code queue}
@@ -53,11 +47,6 @@ public final class AttributeList {
      */
     public void declareForeign(String name, String defaultText) {
         unsupportedDefaults.put(name, defaultText);
-    }
-
-    /** Declares an earlier release's name for a system property, which {@link #readProperties} accepts with a warning. */
-    public void declareFormerName(String formerName, Attribute<?> attribute) {
-        byFormerName.put(formerName, attribute);
     }
 
     /** Returns SEMP's default for an attribute declared with {@link #declareForeign}; otherwise null. */
@@ -96,15 +85,10 @@ public final class AttributeList {
         Map<String, Object> values = new TreeMap<>();
         properties.forEach((key, value) -> {
             if (key instanceof String name && name.startsWith(prefix)) {
-                values.put(
-                        name,
-                        parse(
-                                byFormerName.getOrDefault(name, named(name)),
-                                String.valueOf(value).strip()));
+                values.put(name, parse(named(name), String.valueOf(value).strip()));
             }
         });
         List<AttributeProblem> problems = new ArrayList<>();
-        byFormerName.forEach((formerName, attribute) -> rename(formerName, attribute, values, problems));
         AttributeValues read = defaults().with(values, problems);
         if (!problems.isEmpty()) {
             throw new InvalidSettingsException(
@@ -115,32 +99,10 @@ public final class AttributeList {
 
     private AttributeProblem withSuggestion(AttributeProblem problem) {
         String name = problem.attribute();
-        String question =
-                byName.containsKey(name) || byFormerName.containsKey(name) ? "" : SystemProperties.suggestionFor(name);
+        String question = byName.containsKey(name) ? "" : SystemProperties.suggestionFor(name);
         return question.isEmpty()
                 ? problem
                 : new AttributeProblem(problem.code(), name, problem.value(), problem.allowed() + "." + question);
-    }
-
-    private static void rename(
-            String formerName, Attribute<?> attribute, Map<String, Object> values, List<AttributeProblem> problems) {
-        Object value = values.remove(formerName);
-        if (value == null) {
-            return;
-        }
-        Object current = values.getOrDefault(attribute.name(), value);
-        if (attribute.read(value) == null) {
-            problems.add(new AttributeProblem(ErrorCode.INVALID_PARAMETER, formerName, value, attribute.allowed()));
-        } else if (!Objects.equals(attribute.read(current), attribute.read(value))) {
-            String allowed =
-                    "the same value as its new name, " + attribute + " = " + current + ". Remove one of the two";
-            problems.add(new AttributeProblem(ErrorCode.INVALID_PARAMETER, formerName, value, allowed));
-        } else {
-            values.put(attribute.name(), value);
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    formerName + " is deprecated and keeps working. Its new name is " + attribute);
-        }
     }
 
     private static Object parse(@Nullable Attribute<?> attribute, String text) {
