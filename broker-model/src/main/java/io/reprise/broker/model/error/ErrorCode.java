@@ -283,13 +283,6 @@ public enum ErrorCode {
             409,
             Retry.NO,
             "The replay log does not hold the named message."),
-    REPLAY_PARTITIONED_QUEUE(
-            "replay-partitioned-queue",
-            REPLAY,
-            SempStatus.NOT_ALLOWED,
-            409,
-            Retry.NO,
-            "No longer reported: partitioned queues can be replayed."),
     REPLAY_TEMPORARY_ENDPOINT(
             "replay-temporary-endpoint",
             REPLAY,

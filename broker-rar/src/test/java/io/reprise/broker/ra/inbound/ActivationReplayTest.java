@@ -133,7 +133,6 @@ class ActivationReplayTest {
                 "REPLAY_DISABLED",
                 "REPLAY_START_TIME_NOT_AVAILABLE",
                 "REPLAY_START_MESSAGE_UNAVAILABLE",
-                "REPLAY_PARTITIONED_QUEUE",
                 "REPLAY_NOT_EXCLUSIVE",
                 "REPLAY_NOT_ACTIVE_FLOW",
                 "INVALID_PARAMETER",

@@ -63,7 +63,6 @@ class ErrorTableTest {
             Map.entry(
                     ErrorCode.REPLAY_TEMPORARY_ENDPOINT,
                     "takes an application that holds a temporary queue; the engine's tests have one"),
-            Map.entry(ErrorCode.REPLAY_PARTITIONED_QUEUE, "no longer reported; kept for programs that name it"),
             Map.entry(ErrorCode.REPLAY_BROWSER, MESSAGING),
             Map.entry(ErrorCode.REPLAY_NOT_ACTIVE_FLOW, MESSAGING)));
 
