@@ -156,7 +156,7 @@ public final class Reprise {
         return tree(session, named.isEmpty() ? all : named);
     }
 
-    /** Builds every command. The compatibility tests call this by name, also in released jars. */
+    /** Builds every command. */
     static CommandLine commands(Session session) {
         return tree(session, branches(session));
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.reprise.broker.model.build.BuildInfo;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 public final class MockBroker implements AfterEachCallback {
     private final HttpServer server;
     private final List<Request> requests = new CopyOnWriteArrayList<>();
+    private volatile String majorVersion = Integer.toString(BuildInfo.current().majorVersion());
 
     public record Request(String method, URI uri, String authorization, String body) {}
 
@@ -43,6 +45,12 @@ public final class MockBroker implements AfterEachCallback {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
+    /** @param version empty for a broker that reports none */
+    public MockBroker ofMajorVersion(String version) {
+        majorVersion = version;
+        return this;
+    }
+
     /** Answers the requests whose path begins like this. The longest match applies. */
     public MockBroker answer(String path, int status, Function<Request, String> body) {
         server.createContext(path, exchange -> {
@@ -54,6 +62,9 @@ public final class MockBroker implements AfterEachCallback {
             requests.add(request);
             byte[] bytes = body.apply(request).getBytes(UTF_8);
             exchange.getResponseHeaders().add("Content-Type", "application/json");
+            if (!majorVersion.isEmpty()) {
+                exchange.getResponseHeaders().add(BuildInfo.MAJOR_VERSION_HEADER, majorVersion);
+            }
             exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
             if (bytes.length > 0) {
                 exchange.getResponseBody().write(bytes);

@@ -14,6 +14,12 @@ import java.util.regex.Pattern;
  * @param commit the first 12 digits of the Git commit
  */
 public record BuildInfo(String version, String commit) {
+    /** How the {@code User-Agent} of the {@code reprise} command begins. */
+    public static final String COMMAND_AGENT = "reprise-cli/";
+
+    /** The header in which a broker answers the command with its {@link #majorVersion}. */
+    public static final String MAJOR_VERSION_HEADER = "Reprise-Major-Version";
+
     private static final String UNKNOWN = "unknown";
     private static final Pattern NUMBERS = Pattern.compile("(\\d+)\\.(\\d+)");
     private static final BuildInfo CURRENT = load();

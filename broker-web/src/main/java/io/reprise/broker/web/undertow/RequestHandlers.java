@@ -22,5 +22,6 @@ public final class RequestHandlers implements ServletExtension {
                 next -> PublicAddress.adaptingCookies(deployment.getContextPath(), next));
         deployment.addInitialHandlerChainWrapper(
                 next -> new OriginGuard(origins, new UrlEscaper(new HeaderNormalizer(new Http2KeepAlive(next)))));
+        deployment.addInitialHandlerChainWrapper(VersionHeader::new);
     }
 }

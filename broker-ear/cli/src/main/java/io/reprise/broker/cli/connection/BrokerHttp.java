@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
+import io.reprise.broker.model.build.BuildInfo;
 import jakarta.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -49,9 +50,21 @@ public final class BrokerHttp implements AutoCloseable {
 
     private final String baseUrl;
     private final String authorization;
+    private final boolean checksVersion;
     private final CloseableHttpClient client;
 
+    /** Connects to a broker of this command's major version. */
     public BrokerHttp(String baseUrl, String authorization) {
+        this(baseUrl, authorization, true);
+    }
+
+    /** For the installer, which also talks to the broker that it replaces. */
+    public static BrokerHttp ofAnyVersion(String baseUrl, String authorization) {
+        return new BrokerHttp(baseUrl, authorization, false);
+    }
+
+    private BrokerHttp(String baseUrl, String authorization, boolean checksVersion) {
+        this.checksVersion = checksVersion;
         this.baseUrl = baseUrl;
         this.authorization = authorization;
         // Message properties travel as UTF-8 header values, which the JDK's client cannot send.
@@ -70,6 +83,7 @@ public final class BrokerHttp implements AutoCloseable {
                         .setConnectionFactory(connections)
                         .setDefaultConnectionConfig(timeouts)
                         .build())
+                .setUserAgent(BuildInfo.COMMAND_AGENT + BuildInfo.current().version())
                 .disableAutomaticRetries()
                 .disableRedirectHandling()
                 .disableCookieManagement()
@@ -178,6 +192,7 @@ public final class BrokerHttp implements AutoCloseable {
             if (response.getCode() != 200) {
                 throw read(request, response).failure();
             }
+            checkVersion(response);
             var lines = new BufferedReader(
                     new InputStreamReader(response.getEntity().getContent(), UTF_8));
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -207,7 +222,30 @@ public final class BrokerHttp implements AutoCloseable {
         var tag = response.getFirstHeader("ETag");
         String body =
                 response.getEntity() == null ? "" : new String(EntityUtils.toByteArray(response.getEntity()), UTF_8);
+        if (changedNothing(request, response.getCode()) && body.startsWith("{")) {
+            checkVersion(response);
+        }
         return new Response(baseUrl, request.getPath(), response.getCode(), tag == null ? "" : tag.getValue(), body);
+    }
+
+    /** A change that a broker has accepted must not be reported as failed. Other refusals than these may come from a proxy. */
+    private static boolean changedNothing(HttpUriRequestBase request, int status) {
+        return status == 400
+                || status == 404
+                || (status == 200
+                        && (request.getMethod().equals("GET")
+                                || request.getPath().contains("dryRun=true")));
+    }
+
+    /** Brokers before 2.0 do not send the header. Minor versions may differ, as they do during a rolling upgrade. */
+    private void checkVersion(ClassicHttpResponse response) {
+        var header = response.getFirstHeader(BuildInfo.MAJOR_VERSION_HEADER);
+        String broker = header == null ? "1" : header.getValue();
+        String own = Integer.toString(BuildInfo.current().majorVersion());
+        if (checksVersion && !broker.equals(own)) {
+            throw ExitCode.UNAVAILABLE.failure("The broker at " + baseUrl + " is of release " + broker
+                    + ".x, but this command is for " + own + ".x. Use the command of the broker's release.");
+        }
     }
 
     private CommandFailure connectionFailure(IOException failure, boolean changesState) {

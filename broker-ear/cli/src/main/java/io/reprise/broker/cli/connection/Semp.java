@@ -76,11 +76,6 @@ public record Semp(BrokerHttp http, String vpn) {
         return readPages("/SEMP/v2/monitor" + collection, where, Long.MAX_VALUE);
     }
 
-    /** Asks which features the broker has. It may be of an earlier release, or its upgrade may not be finalized. */
-    public boolean hasFormatLevel(int level) {
-        return formatLevel() >= level;
-    }
-
     /** Returns 0 if the broker reports none. */
     public int formatLevel() {
         return listGlobal("/nodes").stream()

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Reports the consumers that a plan's deletions affect. A broker before release 1.6 names none. */
+/** Reports the consumers that a plan's deletions affect. */
 final class AffectedConsumers {
     private static final int MAX_SENTENCES = 10;
     private static final String COUNT = "bindCount";

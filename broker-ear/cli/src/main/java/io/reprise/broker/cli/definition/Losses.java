@@ -20,13 +20,9 @@ public final class Losses {
                 .toList();
     }
 
-    /** An older broker lists no losses, and counts only the messages of deleted objects. */
     static String summary(JsonObject plan) {
-        long pruned = Fields.rows(plan, "changes").stream()
-                .mapToLong(change -> Fields.number(change, "deletedMsgCount"))
-                .sum();
         List<String> losses = of(plan);
-        return losses.isEmpty() ? "Messages to delete: " + pruned + "." : String.join(" ", losses);
+        return losses.isEmpty() ? "Messages to delete: 0." : String.join(" ", losses);
     }
 
     /** Shows the warnings about an object's new attributes. If they remove messages, the user is asked, or else warned. */
@@ -58,7 +54,7 @@ public final class Losses {
             if (refused.exitCode() == ExitCode.UNAVAILABLE) {
                 throw refused;
             }
-            return List.of(); // An older broker cannot merge. The change itself reports any other refusal.
+            return List.of(); // The change itself reports the refusal.
         }
         JsonObject plan = Fields.child(envelope, "data");
         if (Fields.rows(plan, "problems").isEmpty()) {

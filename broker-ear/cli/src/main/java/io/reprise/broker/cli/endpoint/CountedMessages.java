@@ -11,28 +11,24 @@ import java.util.OptionalLong;
 /**
  * The number of messages that a question names, with the bound that keeps the action to those.
  *
- * @param throughMsgId the newest of them; empty if the broker, or its format level, cannot bound an action
+ * @param throughMsgId the newest of them; empty if the action has no bound
  */
 record CountedMessages(long count, OptionalLong throughMsgId) {
-    private static final int BOUNDED_ACTIONS_LEVEL = 6;
 
     /** The broker finds the newest message before it counts, so the count includes every message up to the bound. */
     static CountedMessages read(Semp semp, Endpoint endpoint, String where) {
-        boolean canBound = semp.hasFormatLevel(BOUNDED_ACTIONS_LEVEL);
-        JsonObject page = semp.monitorPage(endpoint.path() + "/msgs?count=1&select=msgId&where="
-                + BrokerHttp.encode(where) + (canBound ? "&order=desc" : ""));
+        JsonObject page = semp.monitorPage(
+                endpoint.path() + "/msgs?count=1&select=msgId&where=" + BrokerHttp.encode(where) + "&order=desc");
         long newest = Fields.rows(page, "data").stream()
                 .mapToLong(row -> Fields.number(row, "msgId"))
                 .max()
                 .orElse(0);
-        return new CountedMessages(
-                Fields.number(Fields.child(page, "meta"), "count"),
-                canBound ? OptionalLong.of(newest) : OptionalLong.empty());
+        return new CountedMessages(Fields.number(Fields.child(page, "meta"), "count"), OptionalLong.of(newest));
     }
 
     /** Counts all messages of an endpoint. Staged ones can be newer than its {@code newestMsgId}, which is then no bound. */
-    static CountedMessages of(Semp semp, JsonObject endpoint) {
-        boolean canBound = Fields.number(endpoint, "stagedMsgCount") == 0 && semp.hasFormatLevel(BOUNDED_ACTIONS_LEVEL);
+    static CountedMessages of(JsonObject endpoint) {
+        boolean canBound = Fields.number(endpoint, "stagedMsgCount") == 0;
         return new CountedMessages(
                 Endpoint.messagesIn(endpoint),
                 canBound ? OptionalLong.of(Fields.number(endpoint, "newestMsgId")) : OptionalLong.empty());

@@ -74,13 +74,9 @@ public record Endpoint(Kind kind, String name) {
         return Fields.object(fields);
     }
 
-    /** Returns all that an endpoint holds, given its monitor row. A broker before 1.1 reports only the parts. */
+    /** Returns all that an endpoint holds, given its monitor row. */
     public static long messagesIn(JsonObject row) {
-        return row.containsKey("totalMsgCount")
-                ? Fields.number(row, "totalMsgCount")
-                : Fields.number(row, "spooledMsgCount")
-                        + Fields.number(row, "replayHeldBackMsgCount")
-                        + Fields.number(row, "replaySetAsideMsgCount");
+        return Fields.number(row, "totalMsgCount");
     }
 
     static String messagesCell(JsonObject row) {

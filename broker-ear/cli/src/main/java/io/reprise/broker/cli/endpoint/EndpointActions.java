@@ -29,18 +29,11 @@ record EndpointActions(Session session, Endpoint endpoint) {
 
     /** Names the points that were taken for the endpoint, or for the whole VPN. */
     private List<String> restorePointsFor(Endpoint stored) {
-        try {
-            return session.semp().list("/restorePoints").stream()
-                    .filter(point -> Endpoint.listedIn(point).isEmpty()
-                            || Endpoint.listedIn(point).contains(stored))
-                    .map(point -> Fields.text(point, "restorePointName"))
-                    .toList();
-        } catch (CommandFailure refused) {
-            if (refused.exitCode() == ExitCode.UNAVAILABLE) {
-                throw refused;
-            }
-            return List.of(); // An older broker or format level has no points.
-        }
+        return session.semp().list("/restorePoints").stream()
+                .filter(point -> Endpoint.listedIn(point).isEmpty()
+                        || Endpoint.listedIn(point).contains(stored))
+                .map(point -> Fields.text(point, "restorePointName"))
+                .toList();
     }
 
     void browse(MessageList messages) {
@@ -62,9 +55,8 @@ record EndpointActions(Session session, Endpoint endpoint) {
         }
         JsonObject state = session.semp().monitor(endpoint.path());
         long total = Endpoint.messagesIn(state);
-        CountedMessages counted = session.asks()
-                ? CountedMessages.of(session.semp(), state)
-                : new CountedMessages(total, OptionalLong.empty());
+        CountedMessages counted =
+                session.asks() ? CountedMessages.of(state) : new CountedMessages(total, OptionalLong.empty());
         boolean allListed = total == Fields.number(state, "spooledMsgCount");
         session.confirm(() -> "This deletes " + (allListed ? "" : "up to ")
                 + (selector == null ? "" : countMatches(selector, Fields.number(state, "stagedMsgCount")) + " of ")

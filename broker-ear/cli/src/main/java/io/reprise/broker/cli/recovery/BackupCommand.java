@@ -98,10 +98,8 @@ public final class BackupCommand implements Callable<Integer> {
 
     private Map<String, Object> requestFor(BackupMark mark) {
         Map<String, Object> request = Endpoint.request(point.endpoints());
-        if (session.semp().hasFormatLevel(NewRestorePoint.FORMAT_LEVEL)) {
-            request.put("backupId", mark.id());
-            request.put("schemaNames", applicationSchemas);
-        }
+        request.put("backupId", mark.id());
+        request.put("schemaNames", applicationSchemas);
         return request;
     }
 

@@ -28,7 +28,7 @@ final class EndpointOptions {
                     "A queue of the application to leave out, because its bean answers requests and writes no rows. It goes on delivering. Repeatable.")
     List<String> withoutQueues = new ArrayList<>();
 
-    /** Adds the queues to leave out. The field is omitted if there are none, because earlier releases refuse it. */
+    /** Adds the queues to leave out, if there are any. */
     Map<String, Object> leaveOutIn(Map<String, Object> request) {
         if (!withoutQueues.isEmpty()) {
             request.put("withoutQueueNames", withoutQueues);

@@ -28,9 +28,6 @@ import picocli.CommandLine.Parameters;
 /** The arguments of the commands that create a restore point. */
 final class NewRestorePoint {
 
-    /** The level from which the broker knows applications and backup files, and can keep a replaced point. */
-    static final int FORMAT_LEVEL = 4;
-
     private static final String PREVIOUS = ".previous-";
     private static final int ALL = Integer.MAX_VALUE;
 
@@ -108,10 +105,6 @@ final class NewRestorePoint {
     }
 
     private List<Endpoint> findEndpoints(Session session) {
-        if (!session.semp().hasFormatLevel(FORMAT_LEVEL)) {
-            throw ExitCode.FAILED.failure("--application needs release 1.2. Upgrade all nodes, then run "
-                    + session.mention("upgrade finalize") + ".");
-        }
         Map<String, Object> request = named.leaveOutIn(Endpoint.request(named.list()));
         request.put(RestorePointCommands.APPLICATIONS, applications);
         JsonObject preview = session.semp().action("/previewRestorePoint", request);
@@ -122,7 +115,7 @@ final class NewRestorePoint {
     }
 
     private void protectPreviousPoint(Session session, List<JsonObject> points) {
-        if (replace && session.semp().hasFormatLevel(FORMAT_LEVEL)) {
+        if (replace) {
             points.stream().filter(point -> hasName(point, name)).forEach(replaced -> {
                 keepReplacedAs = name + PREVIOUS + Fields.number(replaced, "commitNo");
                 requireValid(keepReplacedAs);

@@ -27,8 +27,6 @@ import picocli.CommandLine.Parameters;
                 "Recover an application's database: stop delivery, wait for the restore, and redo what was consumed since a restore point.")
 public final class RecoverCommand implements Callable<Integer> {
 
-    private static final int BATCH_FORMAT_LEVEL = 4;
-
     @Parameters(paramLabel = "POINT", description = "The restore point of the backup. Its endpoints are the default.")
     String point = "";
 
@@ -131,28 +129,13 @@ public final class RecoverCommand implements Callable<Integer> {
     }
 
     private Recovery recoveryOf(List<Endpoint> endpoints) {
-        UnorderedRecovery replays = new UnorderedRecovery(
-                session, endpoints, Map.of("restorePoint", point, "acceptGap", acceptGap, "ratePerSecond", rate));
-        if (batchSize > 0 && !session.semp().hasFormatLevel(BATCH_FORMAT_LEVEL)) {
-            throw needsRelease("--batch", "1.2");
+        Map<String, Object> options = new HashMap<>(
+                Map.of("dropSends", dropSends, "parallel", parallel, "acceptGap", acceptGap, "ratePerSecond", rate));
+        if (batchSize > 0) {
+            options.put(Recovery.BATCH_SIZE, batchSize);
         }
-        if (BrokerRecovery.isSupported(session)) {
-            Map<String, Object> options = new HashMap<>(Map.of(
-                    "dropSends", dropSends, "parallel", parallel, "acceptGap", acceptGap, "ratePerSecond", rate));
-            if (batchSize > 0) {
-                options.put(BrokerRecovery.BATCH_SIZE, batchSize);
-            }
-            return new BrokerRecovery(replays, point, options, named);
-        }
-        if (dropSends) {
-            throw needsRelease("--drop-sends", "1.1");
-        }
-        return replays;
-    }
-
-    private CommandFailure needsRelease(String option, String release) {
-        return ExitCode.FAILED.failure(option + " needs release " + release + ". Upgrade all nodes, then run "
-                + session.mention("upgrade finalize") + ".");
+        Map<String, Object> replay = Map.of("restorePoint", point, "acceptGap", acceptGap, "ratePerSecond", rate);
+        return new Recovery(new RecoveredEndpoints(session, endpoints, replay), point, options, named);
     }
 
     private void checkOptions() {

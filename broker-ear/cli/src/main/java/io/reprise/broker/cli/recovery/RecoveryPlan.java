@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 record RecoveryPlan(List<JsonObject> dryRuns, List<String> gaps, List<String> warnings) {
 
-    long total() {
+    private long total() {
         return dryRuns.stream()
                 .mapToLong(row -> Fields.number(row, "matchingMsgCount"))
                 .sum();

@@ -58,17 +58,8 @@ public final class ConsumedOptions {
 
     /** Fails before the user is asked to confirm a start that the broker would refuse. */
     void requireNoGap(JsonObject plan) {
-        if (hasPeriod() && !acceptGap && hasGap(plan)) {
+        if (hasPeriod() && !acceptGap && plan.getBoolean("hasGap")) {
             throw ExitCode.FAILED.failure(Fields.text(plan, "summary") + " Add --accept-gap to start it anyway.");
         }
-    }
-
-    /** A broker before 1.2 gives only the causes. */
-    public static boolean hasGap(JsonObject plan) {
-        return plan.getBoolean(
-                "hasGap",
-                Fields.number(plan, "missingMsgCount") > 0
-                        || Fields.number(plan, "unrecordedBeforeTime") > 0
-                        || !Fields.text(plan, "lostWork").isEmpty());
     }
 }

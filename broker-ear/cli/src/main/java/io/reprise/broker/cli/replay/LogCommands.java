@@ -6,7 +6,6 @@ import io.reprise.broker.cli.argument.Megabytes;
 import io.reprise.broker.cli.connection.BrokerHttp;
 import io.reprise.broker.cli.connection.Session;
 import io.reprise.broker.cli.definition.Losses;
-import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.cli.terminal.Table;
@@ -144,16 +143,9 @@ public record LogCommands(Session session) {
     private String countToTrim(JsonObject log, Map<String, Object> request) {
         Map<String, Object> dryRun = new HashMap<>(request);
         dryRun.put("dryRun", true);
-        try {
-            String action = session.semp().path("action", path(log) + "/trimLoggedMsgs");
-            JsonObject envelope = session.warn(session.http().send("PUT", action, dryRun));
-            return Fields.text(Fields.child(envelope, "data"), "trimmedMsgCount");
-        } catch (CommandFailure refused) {
-            if (refused.exitCode() != ExitCode.FAILED) {
-                throw refused;
-            }
-            return "some or all"; // An older broker cannot count. The trim itself reports any other refusal.
-        }
+        String action = session.semp().path("action", path(log) + "/trimLoggedMsgs");
+        JsonObject envelope = session.warn(session.http().send("PUT", action, dryRun));
+        return Fields.text(Fields.child(envelope, "data"), "trimmedMsgCount");
     }
 
     /** Returns the VPN's replay log, or fails if it has none. */

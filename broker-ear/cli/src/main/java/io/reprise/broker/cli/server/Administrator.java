@@ -50,7 +50,7 @@ record Administrator(WildFly wildFly, String name, String password) {
     }
 
     BrokerHttp connectTo(String address) {
-        return new BrokerHttp(BrokerHttp.baseUrl(address), Connection.basic(name, password));
+        return BrokerHttp.ofAnyVersion(BrokerHttp.baseUrl(address), Connection.basic(name, password));
     }
 
     boolean hasLocalPassword() throws IOException {

@@ -7,7 +7,6 @@ import io.reprise.broker.cli.endpoint.DefaultsCommands;
 import io.reprise.broker.cli.endpoint.MissingDefaults;
 import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.Fields;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.RetryDefaults;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.spi.management.ProductionVpn;
@@ -85,11 +84,7 @@ record ProductionVpns(Session session, ServerTarget target, ServerState state, K
             createReplayLog(vpn);
         }
         vpns.forEach(this::setSnapshotQuota);
-        if (new Semp(http, Broker.DEFAULT_VPN).hasFormatLevel(FormatLevel.SIX.number())) {
-            vpns.forEach(this::setReserve);
-        } else {
-            target.leave("reserves for small queues need 'reprise upgrade finalize'. Run this command again after it");
-        }
+        vpns.forEach(this::setReserve);
         vpns.forEach(this::setRetryDefaults);
         close(open(vpns));
     }

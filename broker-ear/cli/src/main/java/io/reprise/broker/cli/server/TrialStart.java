@@ -80,7 +80,7 @@ final class TrialStart implements AutoCloseable {
     }
 
     private void requireBroker(String address) {
-        try (var http = new BrokerHttp(BrokerHttp.baseUrl(address), "")) {
+        try (var http = BrokerHttp.ofAnyVersion(BrokerHttp.baseUrl(address), "")) {
             if (http.send("GET", "/health/live", Map.of(), null).status() == 404) {
                 throw failure(NOT_DEPLOYED);
             }

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** The round trip and flush time that a broker measures on its database. */
 public record DatabaseTimes(JsonObject fields) {
-    /** Empty for a broker of an earlier release, and while the database accepts no commit. */
+    /** Empty while the database accepts no commit. */
     public static Optional<DatabaseTimes> measure(BrokerHttp http) {
         try {
             return Optional.of(new DatabaseTimes(Fields.child(http.get("/SEMP/v2/monitor/databaseLatency"), "data")));

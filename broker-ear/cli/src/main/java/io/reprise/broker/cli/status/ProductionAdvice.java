@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 record ProductionAdvice(List<JsonObject> rows) {
     private static final int MAX_SUBJECTS = 5;
 
-    /** Empty if the broker does not answer it, as one of an earlier release. Advice never fails a command. */
+    /** Empty if the broker does not answer. Advice never fails a command. */
     static Optional<List<JsonObject>> read(Semp vpn, Terminal terminal) {
         try {
             return Optional.of(vpn.list("/advice"));

@@ -20,7 +20,7 @@ record VpnStatuses(List<JsonObject> entries) {
         return visible.isEmpty() ? List.of(session.vpn()) : visible;
     }
 
-    /** Empty for a broker of a release that lacks this list. */
+    /** Empty if the broker cannot list them. */
     private static List<String> visible(Session session) {
         try {
             return session.semp().listGlobal("/about/user/msgVpns").stream()

@@ -8,7 +8,6 @@ import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.cli.terminal.Table;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.spi.management.ProductionVpn;
 import io.reprise.broker.model.spi.management.VpnFactoryNames;
@@ -37,13 +36,7 @@ public record VpnCommands(Session session) {
         refuseOtherSpelling(name);
         Map<String, Object> attributes = ProductionVpn.vpnAttributes();
         attributes.putAll(Map.of("msgVpnName", name, "enabled", true, "maxMsgSpoolUsage", quotaMegabytes));
-        if (session.semp().hasFormatLevel(FormatLevel.SIX.number())) {
-            attributes.put(VpnAttributes.SPOOL_RESERVE_PERCENT.name(), ProductionVpn.SPOOL_RESERVE_PERCENT);
-        } else {
-            session.terminal()
-                    .note(
-                            "Warning: a reserve for small queues needs 'reprise upgrade finalize'. Set spoolReservePercent after it.");
-        }
+        attributes.put(VpnAttributes.SPOOL_RESERVE_PERCENT.name(), ProductionVpn.SPOOL_RESERVE_PERCENT);
         JsonObject created = session.warn(session.http().send("POST", "/SEMP/v2/config/msgVpns", attributes));
         try {
             semp(name).create("/replayLogs", ProductionVpn.replayLogAttributes());

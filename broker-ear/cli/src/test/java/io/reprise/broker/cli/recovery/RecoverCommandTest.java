@@ -39,16 +39,7 @@ class RecoverCommandTest {
     }
 
     @Test
-    void batchesNeedAFinalizedUpgrade() {
-        broker.answerSemp("monitor/nodes", "[{'formatLevel':3}]");
-
-        assertThat(broker.run(1, "recover p --queue q --pause --yes --batch 2"))
-                .contains("--batch needs release 1.2", "upgrade finalize");
-    }
-
-    @Test
     void thePlanShowsTheEstimate() {
-        broker.answerSemp("monitor/nodes", "[{'formatLevel':4}]");
         broker.answerSemp(
                 "action/msgVpns/default/previewRecovery", "{'endpoints':[],'warnings':[],'estimatedTime':3725}");
 
@@ -126,7 +117,6 @@ class RecoverCommandTest {
         String action = "/reprise/SEMP/v2/action/msgVpns/default/";
         AtomicInteger plans = new AtomicInteger();
         AtomicReference<String> status = new AtomicReference<>("'state':'stopped'");
-        broker.answerSemp("monitor/nodes", "[{'formatLevel':6}]");
         broker.answer(
                 action + "previewRecovery",
                 200,

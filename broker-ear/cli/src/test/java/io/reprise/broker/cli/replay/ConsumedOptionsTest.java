@@ -9,7 +9,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Tests {@code replay start} against a server whose dry run reports a gap. */
 class ConsumedOptionsTest {
     private static final String PLAN = """
-    {"data": {"matchingMsgCount": 2, "removedMsgCount": 0, "missingMsgCount": 1, "summary": "One is missing."}}""";
+    {"data": {"matchingMsgCount": 2, "removedMsgCount": 0, "hasGap": true, "summary": "One is missing."}}""";
 
     @RegisterExtension
     private final MockBroker broker = new MockBroker().answer("/", 200, request -> PLAN);
