@@ -98,17 +98,6 @@
         <artifactId>reprise-test</artifactId>
         <version>${project.version}</version>
       </dependency>
-      <dependency>
-        <groupId>io.reprise.broker</groupId>
-        <artifactId>it-tests</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.reprise.broker</groupId>
-        <artifactId>it-tests</artifactId>
-        <version>${project.version}</version>
-        <classifier>embedded</classifier>
-      </dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.manual.PageShell;
 import io.reprise.broker.it.process.FileTree;
-import io.reprise.broker.it.server.WildFlyHome;
-import io.reprise.broker.model.build.BuildInfo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,38 +37,15 @@ class ExampleProjectsIT {
     @ParameterizedTest
     @MethodSource("examples")
     void exampleBuildsAndPassesItsTests(Path example) throws Exception {
-        assertVerifies(example, Map.of("wildfly.version", System.getProperty("version.wildfly")));
-    }
-
-    @Test
-    void releasedExamplesPassWithTheReleasedCoordinates() throws Exception {
-        assertVerifies(
-                Path.of("src/test/release/coordinates"),
-                Map.of(
-                        "reprise.version",
-                        BuildInfo.current().version(),
-                        "examples",
-                        EXAMPLES,
-                        "wildfly.home",
-                        WildFlyHome.fromBuild().folder().toAbsolutePath(),
-                        "wildfly.port.offset",
-                        ShippedServer.PORT_OFFSET,
-                        "wildfly.management.port",
-                        ShippedServer.MANAGEMENT_PORT));
-    }
-
-    private void assertVerifies(Path source, Map<String, Object> properties) throws Exception {
-        Path project = folder.resolve(source.getFileName());
-        FileTree.copy(source, project);
+        Path project = folder.resolve(example.getFileName());
+        FileTree.copy(example, project);
         FileTree.delete(project.resolve("target"));
-        StringBuilder command = new StringBuilder(LocalRepository.MVN + "verify");
-        properties.forEach((name, value) -> command.append(" '-D%s=%s'".formatted(name, value)));
 
         try (LocalRepository repository = new LocalRepository(folder.resolve("repository"))) {
             String output = new PageShell(project)
                     .with(repository.environment())
                     .with(FASTER_STARTS)
-                    .run(command.toString());
+                    .run(LocalRepository.MVN + "verify -Dwildfly.version=" + System.getProperty("version.wildfly"));
 
             assertThat(output)
                     .containsPattern("Tests run: [1-9]\\d*, Failures: 0, Errors: 0, Skipped: 0, .* in \\S+IT\\b");

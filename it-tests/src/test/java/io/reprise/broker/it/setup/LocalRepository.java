@@ -41,7 +41,6 @@ final class LocalRepository implements AutoCloseable {
         install("reprise-embedded", "it-tests/embedded", ".jar");
         install("reprise-test", "it-tests/kit", ".jar");
         install("reprise-launcher", "it-tests/launcher", ".jar");
-        install("it-tests", "it-tests", ".jar", "-embedded.jar");
     }
 
     /** Returns the variables that make Maven use this repository and the tests' JDK. */
