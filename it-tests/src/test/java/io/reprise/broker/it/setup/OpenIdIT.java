@@ -47,25 +47,23 @@ class OpenIdIT {
         broker = new LoginServer(folder);
         provider = new Keycloak(CONSOLE);
         broker.installation.properties().setProperty("reprise.token.key", FIXED_KEY.publicKey());
-        broker.start(Files.readString(Path.of("src/test/release/cf9b8501/reprise-bearer.cli")));
+        broker.start(Files.readString(ShippedServer.HOME.resolve("reprise-server/reprise-bearer.cli")));
         LoginServer.restrict("till");
         provider.awaitReady();
     }
 
     @Test
     @Order(1)
-    void bearerScriptGivesOtherApplicationsTheirLoginBack() throws Exception {
+    void bearerScriptLeavesOtherApplicationsTheirLoginAndCanBeRepeated() throws Exception {
         String token = FIXED_KEY.token("bob", "reprise-client");
         assertThat(publish(token, "open").status()).isEqualTo(200);
-        assertThat(LoginServer.otherApplication().status()).isEqualTo(401);
-        assertThat(broker.installAgain(Installation.USER)).contains("reprise-bearer.cli", "alice exists");
+        assertThat(broker.installAgain(Installation.USER)).contains("alice exists");
 
         broker.installation.online("reprise-bearer.cli").assertSuccess();
         broker.reload(Installation.USER);
 
         assertThat(LoginServer.otherApplication().text()).isEqualTo("the login form");
         assertThat(publish(token, "open").status()).isEqualTo(200);
-        broker.installation.online("reprise-bearer.cli").assertSuccess();
     }
 
     @Test

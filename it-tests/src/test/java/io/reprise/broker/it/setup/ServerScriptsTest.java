@@ -41,8 +41,6 @@ class ServerScriptsTest {
         assertThat(undone.remove("/system-property=$reprise_property")).isTrue();
         changed.removeIf(resource -> resource.matches(
                 "/system-property=reprise.(factory..*|setup..*|jndi..*managed|artemis.redirectBeans)"));
-        // The setup script reaches the stock factories through its loops.
-        undone.removeIf(resource -> resource.matches(".*factory=(activemq-ra|InVmConnectionFactory)"));
         assertThat(undone).isNotEmpty().isEqualTo(changed);
     }
 

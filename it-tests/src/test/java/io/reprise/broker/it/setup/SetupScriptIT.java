@@ -4,11 +4,13 @@ import static io.reprise.broker.it.setup.ShippedServer.editConfiguration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.it.cluster.PreviousRelease;
 import io.reprise.broker.it.portable.ApplicationClient;
 import io.reprise.broker.it.portable.Archives;
 import io.reprise.broker.it.portable.NamedAdapters;
 import io.reprise.broker.it.portable.RemoteClient;
 import io.reprise.broker.it.portable.RemoteProgram;
+import io.reprise.broker.it.release.Release;
 import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.setup.ShippedServer.ProgramResult;
 import io.reprise.broker.it.suite.BrokerEar;
@@ -161,36 +163,55 @@ class SetupScriptIT {
     }
 
     @Test
-    @Tag("campaign")
-    void aServerOfTheReleasedScriptKeepsNamedAdaptersOnArtemisAndCanBeReverted() throws Exception {
-        NamedAdapters.configureServer();
-        editConfiguration("java:/jms/OwnName ", "");
-        editConfiguration("java:jboss/OrdersFactory", "java:jboss/OrdersFactory java:/jms/OwnName");
-        List<String> original = server.configuration();
-        Files.writeString(
-                ShippedServer.HOME.resolve("reprise-server/offline/released.cli"),
-                "embed-server --server-config=standalone-full.xml\n"
-                        + Files.readString(Path.of("src/test/release/c9bfaacf/reprise-setup.cli")));
-        installation.offline("released.cli").assertSuccess();
+    void theInstallerUpgradesAndRemovesWhatThePreviousReleaseSetUp(@TempDir Path folder) throws Exception {
+        UnpackedArchive archive = new UnpackedArchive(folder);
+        runOffline(Files.readString(
+                        Release.HOME.resolve(Release.last().folder()).resolve("reprise-setup.cli")))
+                .assertSuccess();
         installation.addUser();
         server.start(installation.databasePassword());
-        manage(management -> management.deploy(BrokerEar.file()));
-        manage(management -> management.deploy(NamedAdapters.archive()));
+        Path previous = PreviousRelease.ear(folder);
+        manage(management -> management.deploy(previous));
+        Installation.client().awaitReady(Duration.ofMinutes(1));
 
-        ApplicationClient application = new ApplicationClient("/named/send");
-        application.run("a");
+        ProgramResult upgrade = archive.install(server, installation.schema(), "--yes", "--production");
 
-        application.awaitReceived(
-                "a", "letter", "card", "order", "not enlisted", "committed", "far named", "far lookup");
-        assertThat(ShippedServer.artemisCounter("Mail", "messages-added")).isEqualTo(3);
-        await().atMost(Duration.ofSeconds(30))
-                .untilAsserted(() -> assertThat(Installation.client().alarms("destination-split"))
-                        .anyMatch(detail -> detail.contains("connectorClassName"))
-                        .anyMatch(detail -> detail.startsWith("The connection factory java:/jms/OrdersXA")));
-        manage(management -> management.undeploy(NamedAdapters.NAME));
-        manage(management -> management.undeploy(BrokerEar.NAME));
-        installation.online("reprise-undo.cli").assertSuccess();
-        assertThat(server.configuration()).containsExactlyInAnyOrderElementsOf(original);
+        upgrade.assertSuccess();
+        assertThat(upgrade.output())
+                .contains("upgrade from " + Release.last().name(), "a message was stored", "close 'default'")
+                .doesNotContain("cannot read");
+        archive.uninstall(server, "--yes").assertSuccess();
+        assertThat(String.join("\n", server.configuration()))
+                .contains("java:/JmsXA java:jboss/DefaultJMSConnectionFactory")
+                .doesNotContain("RepriseDS", "reprise.factory");
+    }
+
+    @Test
+    void aSetUpThatIsTooEarlyIsRefusedWithTheStepToTake(@TempDir Path folder) throws Exception {
+        runOffline("""
+                        /subsystem=elytron/token-realm=reprise-tokens:add(jwt={issuer=[shop]})
+                        /subsystem=messaging-activemq/server=default/pooled-connection-factory=activemq-ra:write-attribute(name=entries, value=["java:/ArtemisXA"])
+                        """).assertSuccess();
+        String step = "Run reprise-bearer-undo.cli of a release 1.x first";
+
+        assertRefused("reprise-undo.cli", "Run reprise-undo.cli of release 1.6.0");
+        assertRefused("reprise-bearer-undo.cli", step);
+        installation
+                .properties()
+                .setProperty("reprise.token.key", Tokens.withNewKey().publicKey());
+        assertRefused("reprise-bearer.cli", step);
+        assertThat(new UnpackedArchive(folder)
+                        .install(server, installation.schema(), "--yes")
+                        .output())
+                .contains(step);
+        assertThat(String.join("\n", server.configuration())).doesNotContain("RepriseDS");
+    }
+
+    private ProgramResult runOffline(String commands) throws IOException {
+        Files.writeString(
+                ShippedServer.HOME.resolve("reprise-server/offline/own.cli"),
+                "embed-server --server-config=standalone-full.xml\n" + commands);
+        return installation.offline("own.cli");
     }
 
     /** The application with an in-VM factory is deployed later, so its alarm shows that the broker has seen both. */

@@ -142,12 +142,7 @@ final class DatasourcePlan {
 
     /** Returns false if the attribute keeps the operator's own statement. */
     private boolean requireWritable(String attribute, String effect) {
-        // The manual of release 1.1.0 kept the statement in a system property.
-        String statement = datasource
-                .value("descendant::" + attribute)
-                .replace(
-                        "${requireWritable}",
-                        datasource.state().property("requireWritable").orElse(""));
+        String statement = datasource.value("descendant::" + attribute);
         if (statement.matches(NO_EFFECT)) {
             target.begin("Switchover", effect);
             set(attribute, REQUIRE_WRITABLE);

@@ -116,14 +116,6 @@ public final class InstallCommand implements Runnable {
         boolean deployed = state.brokerDigest().equals(Distribution.digest(ear));
         String change = deployed ? "" : describeDeployment(state, ear);
         boolean hasUser = !state.hasExternalUsers() && administrator.isComplete();
-        if (state.overridesOtherLogins()) {
-            target.report(
-                    "Warning",
-                    "an earlier reprise-bearer.cli replaced the login of other applications. Run this release's to restore it");
-        }
-        if (state.hasBroker() && !deployed) {
-            warnOfAliases(state);
-        }
         if (database.isEmpty()) {
             target.report("Database", "is not checked, because only the server can resolve the datasource's values");
         }
@@ -170,20 +162,16 @@ public final class InstallCommand implements Runnable {
         return new ProductionVpns(session, target, state, new KnownClients(state, administrator.name()));
     }
 
-    private void warnOfAliases(ServerState state) {
-        if (state.mayHideAliases() && state.broker().brokerVersion().startsWith("1.1.")) {
-            target.report(
-                    "Warning",
-                    "this release no longer finds a user's aliases by comparing stored passwords. Under another name, such as an email address, a restricted user gets the ACL profile default. "
-                            + "Let the realm supply reprise-username first, or close the VPNs after the upgrade; see docs/logins.md");
-        }
-    }
-
     private void requireCompatible(ServerState state) {
         if (!state.hasMessaging()) {
             throw ExitCode.USAGE.failure(
                     target.configurationFile()
                             + " has no messaging subsystem. Use standalone-full.xml, or provision the Galleon layer embedded-activemq.");
+        }
+        if (state.hasEarlyTokenRealm()) {
+            throw ExitCode.FAILED.failure(
+                    "This server's tokens were set up by release 1.0.0, which replaces the login of other applications."
+                            + " Run reprise-bearer-undo.cli of a release 1.x first, and this release's reprise-bearer.cli after the upgrade.");
         }
         if (state.isSetUp()) {
             DatasourceOptions.requireSame("mode", state.mode(), mode);

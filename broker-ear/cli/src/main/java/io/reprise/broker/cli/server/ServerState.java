@@ -140,17 +140,9 @@ record ServerState(WildFly wildFly, Document file, List<String> scannedDeploymen
                 + "')]");
     }
 
-    /** Whether the broker's users may come from a realm that neither lists their aliases, as LDAP does, nor supplies their one name. */
-    boolean mayHideAliases() {
-        return hasExternalUsers()
-                && has(
-                        "(//jdbc-realm | //custom-realm | //custom-modifiable-realm | //jaas-realm | //security-domain/realm[@principal-transformer])[not(.//@to='reprise-username')]");
-    }
-
-    /** Whether {@code reprise-bearer.cli} of release 1.0.0 has replaced the login of other applications. */
-    boolean overridesOtherLogins() {
-        return has(
-                "//application-security-domain[@http-authentication-factory='reprise-http' and @override-deployment-config='true']");
+    /** Whether the server has the realm that {@code reprise-bearer.cli} of release 1.0.0 added for all applications. */
+    boolean hasEarlyTokenRealm() {
+        return has("//token-realm[@name='reprise-tokens']");
     }
 
     boolean hasHttpListener() {
