@@ -8,7 +8,6 @@ import io.reprise.broker.model.definition.ImportOptions;
 import io.reprise.broker.model.definition.PlannedChange;
 import io.reprise.broker.model.definition.VpnDefinition;
 import io.reprise.broker.model.forwarding.Forwarded;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import java.util.List;
 
 /** The steps of an export or import that run on the server that owns the VPN. They wait for the VPN's commit thread. */
@@ -22,11 +21,9 @@ public interface VpnDefinitions {
 
     /** Counts the stored data that changing the VPN's settings, and those of its existing objects, to these would destroy. */
     @Forwarded(QUERY)
-    @SinceLevel(2)
     List<DataLoss> losses(VpnDefinition definition, List<PlannedChange> changes);
 
     @Forwarded(QUERY)
-    @SinceLevel(2)
     List<DataLoss> lossesOfDeletion();
 
     /**

@@ -2,7 +2,6 @@ package io.reprise.broker.engine.cluster;
 
 import io.reprise.broker.engine.cluster.codec.ValueCodec;
 import io.reprise.broker.model.access.ClientIdentity;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.spi.access.IdentityKind;
@@ -11,9 +10,6 @@ import java.util.List;
 
 /** Encodes a caller's identity, by which the node that owns the VPN checks access. The VPN is omitted: each {@link Link} has one. */
 public final class CallerCodec {
-    /** Precedes the aliases of the client that follows. */
-    private static final int ALIASES = 2;
-
     private static final ValueCodec<List<String>> NAMES =
             ValueCodec.of(String.class).list();
 
@@ -24,30 +20,17 @@ public final class CallerCodec {
         if (client == null) {
             return out.writeByte(0);
         }
-        if (!client.aliases().isEmpty()) {
-            addAliases(out, client);
-        }
-        return out.writeByte(1)
+        return NAMES.write(out.writeByte(1), client.aliases())
                 .writeString(client.username())
                 .writeString(client.address())
                 .writeByte(IdentityKind.of(client));
     }
 
-    @SinceLevel(3)
-    private static void addAliases(WireWriter out, ClientIdentity client) {
-        NAMES.write(out.writeByte(ALIASES), client.aliases());
-    }
-
     public static Caller read(WireReader in, Link link) {
-        int tag = in.readByte();
-        List<String> aliases = List.of();
-        if (tag == ALIASES) {
-            aliases = NAMES.read(in);
-            tag = in.readByte();
-        }
-        if (tag == 0) {
+        if (in.readByte() == 0) {
             return Caller.management(link.vpnName());
         }
+        List<String> aliases = NAMES.read(in);
         return Caller.client(
                 link.vpnName(), IdentityKind.identity(in.readString(), in.readString(), in.readByte(), aliases));
     }

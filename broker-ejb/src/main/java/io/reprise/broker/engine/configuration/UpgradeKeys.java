@@ -5,10 +5,7 @@ import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
 import java.util.Map;
 
-/**
- * Declares the properties of an upgrade. They are not among the {@link EngineKeys}, because the previous release does not deploy with an
- * unknown {@code reprise.engine} property, and going back must need no change of configuration.
- */
+/** Declares the properties of an upgrade. */
 public final class UpgradeKeys {
 
     static final AttributeList ALL = new AttributeList("broker");
@@ -18,7 +15,7 @@ public final class UpgradeKeys {
             new AttributeType.Flag(),
             "",
             false,
-            "Keeps the previous release's format level until `reprise upgrade finalize`, so that you can go back (docs/upgrading.md). A cluster does so without this setting.");
+            "Keeps the previous release's format level until `reprise upgrade finalize`, so that you can go back (docs/upgrading.md). A cluster does so without this setting. It does not apply to an upgrade from 1.x.");
 
     private UpgradeKeys() {}
 

@@ -4,7 +4,6 @@ import io.reprise.broker.engine.log.DelayedSlots;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.erasure.ErasurePlace;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -18,7 +17,6 @@ import org.roaringbitmap.RoaringBitmap;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /** What a job stores in its row. Every step can be repeated from an older record. Not thread-safe. */
-@SinceLevel(2)
 final class JobRecord {
     private static final int FORMAT = 1;
 

@@ -2,7 +2,6 @@ package io.reprise.broker.engine.feature;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.spi.management.ApplicationServer;
@@ -38,7 +37,6 @@ public final class NodeApplications implements ApplicationServer.Registry {
     }
 
     /** @param hold the recovery for which to stop the applications with these start ids; null to restart them */
-    @SinceLevel(5)
     public record Request(List<String> startIds, ApplicationServer.@Nullable Hold hold) {
         public static final Request LIST = restart(List.of());
 

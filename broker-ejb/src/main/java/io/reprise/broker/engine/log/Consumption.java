@@ -1,7 +1,6 @@
 package io.reprise.broker.engine.log;
 
 import io.reprise.broker.model.delivery.DeadLetter;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,15 +13,14 @@ import org.jspecify.annotations.Nullable;
  * @param commit null if the transaction began to commit below format level 4, or before the replay log was created
  * @param sends only on a transaction's first acknowledgement; null if the digest is {@link SendsDigest#NOTHING}
  */
-@SinceLevel(3)
 public record Consumption(
         long endpointId,
         long msgId,
         long order,
         long recoveryCommitNo,
         @Nullable DeadLetter deadLetter,
-        @SinceLevel(4) @Nullable Commit commit,
-        @SinceLevel(4) @Nullable Sends sends) {
+        @Nullable Commit commit,
+        @Nullable Sends sends) {
     /** An acknowledgement of whose transaction nothing else is known. */
     public Consumption(
             long endpointId, long msgId, long order, long recoveryCommitNo, @Nullable DeadLetter deadLetter) {
@@ -37,22 +35,15 @@ public record Consumption(
      * @param remote whether the consumer was a core, AMQP, MQTT or HTTP client, or a webhook. Release 1.3 recorded only the first three
      * @param mapsUnordered whether the digest of its transaction ignores the order of each map
      */
-    @SinceLevel(4)
-    public record Commit(
-            boolean coordinated,
-            boolean concurrent,
-            boolean remote,
-            @SinceLevel(5) boolean mapsUnordered) {}
+    public record Commit(boolean coordinated, boolean concurrent, boolean remote, boolean mapsUnordered) {}
 
     /**
      * What a transaction sent, or how its dropped sends differ from the original ones [LOG.md L49].
      *
      * @param acknowledgements how many the transaction has
      */
-    @SinceLevel(4)
     public record Sends(Kind kind, int acknowledgements, SendsDigest digest) {
         /** What the digest stands for. The ordinals are stored. */
-        @SinceLevel(4)
         public enum Kind {
             SENT,
             /** The dropped sends minus the original ones. */

@@ -4,7 +4,6 @@ import io.reprise.broker.engine.log.Consumption.Commit;
 import io.reprise.broker.engine.log.Consumption.Sends;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.DeathReason;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -12,7 +11,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes each {@link Consumption} by its difference from the previous one. An instance either writes or reads one stream. */
-@SinceLevel(3)
 public final class ConsumptionCodec {
 
     private static final int OTHER_SOURCE = 1;
@@ -68,7 +66,6 @@ public final class ConsumptionCodec {
         last = next;
     }
 
-    @SinceLevel(5)
     private void switchDigest(WireWriter out) {
         out.writeByte(OTHER_DIGEST);
         mapsUnordered = !mapsUnordered;
@@ -83,7 +80,6 @@ public final class ConsumptionCodec {
                         | (commit.remote() ? REMOTE : 0);
     }
 
-    @SinceLevel(4)
     private static void writeSends(WireWriter out, Sends sends) {
         SendsDigest digest = sends.digest();
         out.writeByte(sends.kind().ordinal()).writeVarInt(sends.acknowledgements());

@@ -1,7 +1,6 @@
 package io.reprise.broker.engine.log;
 
 import io.reprise.broker.model.delivery.DeathReason;
-import io.reprise.broker.model.forwarding.SinceLevel;
 
 /**
  * Records why, where and when (epoch milliseconds) a message was dead-lettered, and how often that endpoint had
@@ -10,11 +9,7 @@ import io.reprise.broker.model.forwarding.SinceLevel;
  * @param recoveryCommitNo where the recovery began that was redoing the message; 0 if none was [LOG.md L39]
  */
 public record DeadLetterEvent(
-        DeathReason reason,
-        String endpointName,
-        long timeMillis,
-        int deliveries,
-        @SinceLevel(3) long recoveryCommitNo) {
+        DeathReason reason, String endpointName, long timeMillis, int deliveries, long recoveryCommitNo) {
 
     public DeadLetterEvent(DeathReason reason, String endpointName, long timeMillis, int deliveries) {
         this(reason, endpointName, timeMillis, deliveries, 0);

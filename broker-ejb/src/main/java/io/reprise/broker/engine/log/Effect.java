@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.log;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.management.TransactionView;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.replay.ReplayFailure;
@@ -163,7 +162,6 @@ public sealed interface Effect {
      * @param deadLettered those that move to a dead message queue
      * @param discarded the others
      */
-    @SinceLevel(2)
     record ReplayUnconsumed(long endpointId, int generation, long deadLettered, long discarded) implements Effect {}
 
     /**
@@ -189,15 +187,12 @@ public sealed interface Effect {
      * @param beginMillis in the record's first entry, the time of the last entry before it; otherwise 0
      * @param rootMsgIds the published id of each of those messages that has a new id, by that new id
      */
-    @SinceLevel(2)
     record AcksRecorded(long beginMillis, Map<Long, Long> rootMsgIds) implements Effect {}
 
     /** Takes the place of {@link AcksRecorded}, and lists the acknowledgements with their order [LOG.md L44]. */
-    @SinceLevel(3)
     record Consumed(long beginMillis, List<Consumption> acknowledgements) implements Effect {}
 
     /** Sets a replay's {@link Redo#fedOrder}. */
-    @SinceLevel(3)
     record RedoAdvanced(long endpointId, int generation, long fedOrder) implements Effect {}
 
     /** A change to the VPN's message keys [LOG.md L31]. */
@@ -228,7 +223,6 @@ public sealed interface Effect {
      * @param msgIds in ascending order
      * @param loggedMsgIds those of them that are in the replay log, from which they can no longer be replayed or copied
      */
-    @SinceLevel(2)
     record Erased(long[] msgIds, long[] loggedMsgIds) implements KeyChange {}
 
     /** The reason for removing messages from a backlog. The ordinals are stored, so do not reorder the constants. */
@@ -266,7 +260,7 @@ public sealed interface Effect {
             List<MessageSlot> messages,
             List<PublisherAccepted> publishers,
             boolean batch,
-            @SinceLevel(3) List<Consumption> consumed) {
+            List<Consumption> consumed) {
 
         public PreparedWork(
                 List<AckRef> acknowledgements,

@@ -23,7 +23,6 @@ import io.reprise.broker.engine.log.Effect.ReplayJoined;
 import io.reprise.broker.engine.log.Effect.ReplaySkipped;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
 import io.reprise.broker.engine.log.Effect.Trimmed;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -290,7 +289,6 @@ public final class EntryCodec {
         };
     }
 
-    @SinceLevel(2)
     private static void writeRecorded(WireWriter out, Effect.AcksRecorded recorded) {
         out.writeByte(ACKS_RECORDED)
                 .writeVarLong(recorded.beginMillis())
@@ -298,13 +296,11 @@ public final class EntryCodec {
         recorded.rootMsgIds().forEach((msgId, root) -> out.writeVarLong(msgId).writeVarLong(root));
     }
 
-    @SinceLevel(3)
     private static void writeConsumed(WireWriter out, Effect.Consumed consumed) {
         out.writeByte(CONSUMED).writeVarLong(consumed.beginMillis());
         new ConsumptionCodec().writeAll(out, consumed.acknowledgements());
     }
 
-    @SinceLevel(3)
     private static void writeConsumed(WireWriter out, PreparedWork work) {
         new ConsumptionCodec().writeAll(out.writeVarInt(CONSUMED_MARKER), work.consumed());
     }
@@ -318,7 +314,6 @@ public final class EntryCodec {
         return new Effect.AcksRecorded(beginMillis, roots);
     }
 
-    @SinceLevel(2)
     private static void writeErased(WireWriter out, Effect.Erased erased) {
         writeIds(out.writeByte(ERASED), erased.msgIds());
         writeIds(out, erased.loggedMsgIds());

@@ -3,7 +3,6 @@ package io.reprise.broker.engine.log;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.Message;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +73,6 @@ public sealed interface HistoryNote {
         /** It was one of a batch that failed, and was not counted. */
         BATCH_FAILED,
         /** It failed because of an outage or while its bean was paused, and was not counted. */
-        @SinceLevel(3)
         OUTAGE
     }
 

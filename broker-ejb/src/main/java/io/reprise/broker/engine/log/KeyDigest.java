@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.log;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.Sha256;
 import io.reprise.broker.model.message.WireWriter;
 import java.nio.ByteBuffer;
@@ -15,7 +14,6 @@ public record KeyDigest(long high, long low) {
         DUPLICATE_ID,
         SCHEDULE,
         LAST_VALUE,
-        @SinceLevel(2)
         GROUP
     }
 

@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.log;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 
@@ -10,11 +9,9 @@ import io.reprise.broker.model.message.WireWriter;
  * @param dropsSends whether a transaction that acknowledges only such copies publishes nothing
  * @param fedOrder the {@link WorkOrder} up to which its copies have been added
  */
-@SinceLevel(3)
 public record Redo(Kind kind, boolean dropsSends, long fedOrder) {
 
     /** The ordinals are stored. */
-    @SinceLevel(3)
     public enum Kind {
         PARALLEL_REPLAY,
         PARALLEL_RECOVERY,

@@ -5,7 +5,6 @@ import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.ReplayJoined;
 import io.reprise.broker.engine.log.Effect.ReplaySkipped;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -145,7 +144,6 @@ final class ReplayCodec {
                 in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarLong(), in.readVarLong());
     }
 
-    @SinceLevel(2)
     static void write(WireWriter out, int tag, Effect.ReplayUnconsumed counts) {
         out.writeByte(tag).writeVarLong(counts.endpointId()).writeVarInt(counts.generation());
         out.writeVarLong(counts.deadLettered()).writeVarLong(counts.discarded());
@@ -155,7 +153,6 @@ final class ReplayCodec {
         return new Effect.ReplayUnconsumed(in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarLong());
     }
 
-    @SinceLevel(3)
     static void writeAdvanced(WireWriter out, int tag, Effect.RedoAdvanced advanced) {
         out.writeByte(tag)
                 .writeVarLong(advanced.endpointId())

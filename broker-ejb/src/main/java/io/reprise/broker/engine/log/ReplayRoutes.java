@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.log;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import java.util.List;
@@ -11,7 +10,6 @@ import java.util.List;
  * @param selector the endpoint's message selector; empty for all
  * @param diverts those that can lead a message to the endpoint or away from it
  */
-@SinceLevel(2)
 public record ReplayRoutes(String selector, List<Route> diverts) {
 
     /**
@@ -20,7 +18,6 @@ public record ReplayRoutes(String selector, List<Route> diverts) {
      * @param selector empty for all messages
      * @param sinceMillis the spooled time from which it applies to messages; 0 for all
      */
-    @SinceLevel(2)
     public record Route(String source, String target, String selector, boolean exclusive, long sinceMillis) {}
 
     /** Returns these routes with every divert applying to messages of any age. */

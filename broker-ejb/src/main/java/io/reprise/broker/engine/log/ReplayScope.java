@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.log;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -21,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 public record ReplayScope(
         String selector,
         boolean keepsBacklog,
-        @SinceLevel(2) @Nullable ReplayRoutes routes,
-        @SinceLevel(2) @Nullable CommitRange consumed,
-        @SinceLevel(2) @Nullable RollForward rollForward,
-        @SinceLevel(3) @Nullable Redo redo,
-        @SinceLevel(5) boolean movableStart) {
+        @Nullable ReplayRoutes routes,
+        @Nullable CommitRange consumed,
+        @Nullable RollForward rollForward,
+        @Nullable Redo redo,
+        boolean movableStart) {
     /** Replaces the backlog with all messages of the range. */
     public static final ReplayScope REPLACE = new ReplayScope("", false);
 
@@ -90,7 +89,6 @@ public record ReplayScope(
         }
     }
 
-    @SinceLevel(2)
     private void writeSelection(WireWriter out) {
         if (routes != null) {
             routes.writeTo(out);

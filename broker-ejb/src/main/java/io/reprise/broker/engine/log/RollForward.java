@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.log;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import java.util.List;
@@ -13,7 +12,6 @@ import java.util.stream.Stream;
  * @param beganCommitNo the first commit of this recovery. A replay that follows an unfinished one continues its recovery
  * @param savedMsgIds published ids that the backup contains, although the log has their acknowledgements after the point
  */
-@SinceLevel(2)
 public record RollForward(long pointCommitNo, long beganCommitNo, List<Long> savedMsgIds) {
     void write(WireWriter out) {
         out.writeVarLong(pointCommitNo).writeVarLong(beganCommitNo).writeVarInt(savedMsgIds.size());

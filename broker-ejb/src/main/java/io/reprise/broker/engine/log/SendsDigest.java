@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.log;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.MalformedWireException;
@@ -21,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param content covers the destinations and bodies
  * @param properties covers the application's properties, the correlation id, the type and the group
  */
-@SinceLevel(4)
 public record SendsDigest(int messages, int content, int properties) {
     public static final SendsDigest NOTHING = new SendsDigest(0, 0, 0);
 

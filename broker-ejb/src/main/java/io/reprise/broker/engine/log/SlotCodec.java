@@ -2,7 +2,6 @@ package io.reprise.broker.engine.log;
 
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.delivery.DeliveryFailure;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
@@ -185,7 +184,6 @@ final class SlotCodec {
         }
     }
 
-    @SinceLevel(3)
     private static void writeRecovery(WireWriter out, DeadLetterEvent death) {
         out.writeVarLong(death.recoveryCommitNo());
     }

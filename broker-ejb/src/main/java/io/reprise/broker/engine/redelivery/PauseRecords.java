@@ -5,7 +5,6 @@ import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.failure.StoredPause;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.state.SessionTable;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.session.SessionChange;
@@ -61,7 +60,6 @@ record PauseRecords(VpnCore core) {
                         .orElseGet(() -> SessionChange.remove(SessionTable.BEAN_PAUSES, key))));
     }
 
-    @SinceLevel(3)
     static byte[] encode(StoredPause pause) {
         return new WireWriter(64)
                 .writeString(pause.cause())

@@ -4,7 +4,6 @@ import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.store.SlotStore;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.replay.BackupPosition;
@@ -19,11 +18,9 @@ import java.util.Set;
  *
  * @param leasedAfterCommitNo a commit that precedes the slot's fold
  */
-@SinceLevel(2)
 public record SlotReceipt(long leasedAfterCommitNo, List<Ack> acks) {
 
     /** @param rootMsgId the id under which the message was published */
-    @SinceLevel(2)
     public record Ack(long endpointId, long rootMsgId) {}
 
     /** If the replay log is newer than the unit, only the deliveries say what it acknowledges. */

@@ -7,7 +7,6 @@ import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.Effect.Removed;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.WorkOrder;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.store.AckBlock;
@@ -24,7 +23,6 @@ import java.util.function.ToLongFunction;
  * count of 0 is followed by the endpoint's new {@link Group#recoveryCommitNo}, and then by the real count. From format level 3
  * on, blocks are <em>ordered</em>: each commit number and time is followed by a list of {@link Consumption}s. Not thread-safe.
  */
-@SinceLevel(2)
 public final class AckBlockCodec {
     private static final int FORMAT = 1;
     private static final int ORDERED_FORMAT = 2;
@@ -70,7 +68,6 @@ public final class AckBlockCodec {
         }
     }
 
-    @SinceLevel(3)
     private void beginOrdered() {
         out.writeByte(ORDERED_FORMAT);
     }
@@ -79,7 +76,6 @@ public final class AckBlockCodec {
         return ordered;
     }
 
-    @SinceLevel(3)
     void addOrdered(AckBlock.Position entry, List<Consumption> acknowledgements) {
         out.writeVarLong(entry.commitNo() - last.commitNo()).writeSigned(entry.timeMillis() - last.timeMillis());
         consumptions.writeAll(out, acknowledgements);

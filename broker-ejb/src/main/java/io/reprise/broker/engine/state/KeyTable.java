@@ -1,7 +1,6 @@
 package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.collection.PackedTable;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -36,7 +35,6 @@ record KeyTable(Kind kind, long endpointId, int generation) {
         /** Id. */
         WITHDRAWN(1, 4096, false),
         /** Id. */
-        @SinceLevel(2)
         ERASED(1, 4096, false);
 
         private final int columns;

@@ -5,7 +5,6 @@ import io.reprise.broker.engine.state.SegmentSummary.HeldEntry;
 import io.reprise.broker.engine.state.SegmentSummary.Logged;
 import io.reprise.broker.engine.state.SegmentSummary.Range;
 import io.reprise.broker.engine.state.SegmentSummary.Usage;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -16,7 +15,6 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Converts between a {@link SegmentSummary} and its row, whose content ends with a checksum. */
-@SinceLevel(5)
 final class SegmentCodec {
     private static final int FORMAT = 1;
 

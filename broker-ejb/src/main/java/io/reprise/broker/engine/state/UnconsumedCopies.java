@@ -1,12 +1,10 @@
 package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.log.Effect;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 
 /** Counts the copies of an endpoint's last replay that left it without an acknowledgement. */
-@SinceLevel(2)
 public record UnconsumedCopies(long deadLettered, long discarded) {
     public static final UnconsumedCopies NONE = new UnconsumedCopies(0, 0);
 

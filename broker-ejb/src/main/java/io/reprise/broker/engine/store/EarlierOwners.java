@@ -15,6 +15,10 @@ import java.util.Set;
  */
 record EarlierOwners(Set<Row> first) {
     private static final int FIRST_VERSION_WITH_HEARTBEATS = 12;
+
+    /** A standby, or a member without VPNs, shows only by taking over a VPN that has no owner. It tries that every second. */
+    private static final Duration TAKEOVER_TIME = Duration.ofSeconds(3);
+
     private static final long POLL_MILLIS = 100;
 
     /** @param beats whether it shows by a heartbeat that it is alive, and has not released the VPN */
@@ -24,9 +28,10 @@ record EarlierOwners(Set<Row> first) {
         return new EarlierOwners(rows(connection));
     }
 
-    /** Like {@link #running}, but gives a stopped owner's lock time to end, and a heartbeat time to show. */
+    /** Like {@link #running}, but gives a stopped owner's lock time to end, a heartbeat time to show, and an idle node time to take over. */
     Optional<String> watch(Connection connection, DatabaseOptions options) throws SQLException {
-        Duration silence = first.stream().anyMatch(Row::beats) ? options.ownerSilence() : Duration.ZERO;
+        Duration silence =
+                TAKEOVER_TIME.plus(first.stream().anyMatch(Row::beats) ? options.ownerSilence() : Duration.ZERO);
         long startNanos = System.nanoTime();
         while (true) {
             long waitedNanos = System.nanoTime() - startNanos;

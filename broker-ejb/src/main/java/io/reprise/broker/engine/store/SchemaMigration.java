@@ -23,7 +23,7 @@ import org.flywaydb.core.api.resolver.MigrationResolver;
 final class SchemaMigration {
     private static final String HISTORY_TABLE = "reprise_schema_history";
 
-    private static final List<String> LEVEL_ONE = List.of(
+    private static final List<String> RELEASE_ONE = List.of(
             "V1__the_log_and_its_checkpoints.sql",
             "V2__deliveries_presented_and_moved.sql",
             "V3__settings_of_a_vpn.sql",
@@ -41,34 +41,28 @@ final class SchemaMigration {
             "V15__large_bodies.sql",
             "V16__branches_of_remote_clients.sql",
             "V17__message_history.sql",
-            "V18__commit_slots.sql");
+            "V18__commit_slots.sql",
+            "V19__format_levels.sql",
+            "V20__acknowledgements.sql",
+            "V21__restore_points.sql",
+            "V22__erasures.sql",
+            "V23__format_level_3.sql",
+            "V24__recoveries.sql",
+            "V25__format_level_4.sql",
+            "V26__loaded_backups.sql",
+            "V27__xa_servers.sql",
+            "V28__format_level_5.sql",
+            "V29__entry_segments.sql",
+            "V30__format_level_6.sql");
 
-    /** These and all later ones run while messages flow, so they must not copy or rewrite a table. */
-    private static final List<String> LEVEL_TWO = List.of(
-            "V19__format_levels.sql", "V20__acknowledgements.sql", "V21__restore_points.sql", "V22__erasures.sql");
-
-    private static final List<String> LEVEL_THREE = List.of("V23__format_level_3.sql", "V24__recoveries.sql");
-
-    private static final List<String> LEVEL_FOUR =
-            List.of("V25__format_level_4.sql", "V26__loaded_backups.sql", "V27__xa_servers.sql");
-
-    private static final List<String> LEVEL_FIVE = List.of("V28__format_level_5.sql", "V29__entry_segments.sql");
-
-    private static final List<String> LEVEL_SIX = List.of("V30__format_level_6.sql");
-
-    /** These run while all nodes are stopped. */
+    /** These run while all nodes are stopped. Those of later levels run while messages flow, so they must not copy or rewrite a table. */
     private static final List<String> LEVEL_SEVEN = List.of("V31__format_level_7.sql");
 
     private SchemaMigration() {}
 
     static List<String> migrations(FormatLevel level) {
         return switch (level) {
-            case ONE -> LEVEL_ONE;
-            case TWO -> LEVEL_TWO;
-            case THREE -> LEVEL_THREE;
-            case FOUR -> LEVEL_FOUR;
-            case FIVE -> LEVEL_FIVE;
-            case SIX -> LEVEL_SIX;
+            case SIX -> RELEASE_ONE;
             case SEVEN -> LEVEL_SEVEN;
         };
     }

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.store;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.format.FormatLevel;
+import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.vpn.Broker;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -14,7 +15,7 @@ import org.hibernate.jdbc.ReturningWork;
 
 /** The table {@code format_level}, and the migrations that go with each level. Thread-safe. */
 final class SqlLevelTable implements LevelTable {
-    /** Loading a backup of level 4 leaves the summaries of other rows behind. Nothing else uses their table below level 5 [LOG.md L54]. */
+    /** Loading a backup from before level 5 leaves the summaries of other rows behind. Nothing else uses their table below level 5 [LOG.md L54]. */
     private static final String DELETE_STALE_SEGMENTS =
             "DELETE FROM entry_segment WHERE NOT EXISTS (SELECT 1 FROM format_level WHERE level >= 5)";
 
@@ -31,46 +32,47 @@ final class SqlLevelTable implements LevelTable {
 
     /** Migrates the schema to the minimum level at least, and further if the policy allows it. */
     void migrateAtStart() {
-        boolean predatesLevels =
-                query(SchemaMigration::appliedVersion) < SchemaMigration.lastVersion(FormatLevel.OLDEST);
-        if (!refresh().allows(options.minimumLevel())) {
+        FormatLevel minimum = options.minimumLevel();
+        boolean stoppedUpgrade = !refresh().allows(minimum);
+        if (stoppedUpgrade) {
             excludeRetiredLevels();
         }
-        if (level() != FormatLevel.LATEST && raisesAtStart(predatesLevels)) {
+        if (level() != FormatLevel.LATEST && raisesAtStart(stoppedUpgrade)) {
             raise();
-        } else if (!level().allows(options.minimumLevel())) {
-            raiseTo(options.minimumLevel());
+        } else if (!level().allows(minimum)) {
+            raiseTo(minimum);
         } else {
             SchemaMigration.run(dataSource, galera, SchemaMigration.lastVersion(level()));
         }
     }
 
-    /** Shuts out the 1.x releases. Throws while any other broker serves the database. */
+    /** Shuts out the releases below the minimum level. Throws while one of them runs on the database. */
     private void excludeRetiredLevels() {
         EarlierOwners owners = query(EarlierOwners::read);
         if (owners.first().isEmpty()) {
             return;
         }
-        query(connection -> owners.watch(connection, options)).ifPresent(this::requireFinalized);
+        query(connection -> owners.watch(connection, options)).ifPresent(this::refuseUnlessRaised);
         SchemaMigration.run(dataSource, galera, SchemaMigration.firstVersion(options.minimumLevel()));
         // One of them may have taken a VPN over since the first check.
-        query(owners::running).ifPresent(this::requireFinalized);
+        query(owners::running).ifPresent(this::refuseUnlessRaised);
     }
 
     /** The running node may have raised the level meanwhile, as when two nodes of this release start together. */
-    private void requireFinalized(String runningNode) {
+    private void refuseUnlessRaised(String runningNode) {
         if (!refresh().allows(options.minimumLevel())) {
             throw new BrokerException(
                     ErrorCode.DATABASE_ACCESS_REFUSED,
-                    "Node '" + runningNode
-                            + "' runs a 1.x release on this database. Stop all 1.x nodes to upgrade it.");
+                    UpgradeSpi.WAITING + " until every 1.x node has stopped, including standbys. Node '" + runningNode
+                            + "' is still using it. Stop or upgrade that node.");
         }
     }
 
-    private boolean raisesAtStart(boolean predatesLevels) {
+    /** @param stoppedUpgrade whether the database is new or was below the minimum level, so that no release can go back to it */
+    private boolean raisesAtStart(boolean stoppedUpgrade) {
         return switch (policy()) {
-            case AUTOMATIC -> predatesLevels || !query(this::isServed);
-            case ROLLING -> predatesLevels;
+            case AUTOMATIC -> stoppedUpgrade || !query(this::isServed);
+            case ROLLING -> stoppedUpgrade;
             case HOLD -> false;
         };
     }
@@ -103,7 +105,7 @@ final class SqlLevelTable implements LevelTable {
 
     /** Reads the level on the given connection, and refuses the schema of a newer release. */
     FormatLevel refresh(Connection connection) throws SQLException {
-        if (SchemaMigration.appliedVersion(connection) > SchemaMigration.lastVersion(FormatLevel.ONE)) {
+        if (SchemaMigration.appliedVersion(connection) > SchemaMigration.lastVersion(FormatLevel.OLDEST)) {
             long stored = SchemaMigration.queryLong(connection, "SELECT COALESCE(MAX(level), 1) FROM format_level");
             level.accumulateAndGet(
                     FormatLevel.numbered((int) stored), (known, read) -> known.allows(read) ? known : read);

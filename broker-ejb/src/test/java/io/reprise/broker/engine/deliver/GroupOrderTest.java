@@ -15,7 +15,6 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
@@ -49,7 +48,7 @@ class GroupOrderTest extends KeyFixture {
     @Test
     void aGroupStaysInOrderWhenTheFormatLevelRises() {
         publish("a0", "a1");
-        broker = new RetiredFormats(FormatLevel.ONE).restart(broker);
+        broker = new RetiredFormats(1).restart(broker);
         publish("a2", "b0", "a3");
         restart(true);
         Delivery running = next(broker.consume("q"));
@@ -62,7 +61,7 @@ class GroupOrderTest extends KeyFixture {
     @Test
     void aMessageFromTheEarlierFormatLevelWaitsForALaterOneThatHasStarted() {
         publish("a0");
-        broker = new RetiredFormats(FormatLevel.ONE).restart(broker);
+        broker = new RetiredFormats(1).restart(broker);
         send(message("urgent").property("JMSXGroupID", "a").priority(9));
         Delivery running = next(broker.consume("q"));
 

@@ -17,7 +17,6 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.management.ReplayLogSettings;
@@ -188,7 +187,7 @@ class ConsumedReplayTest extends ReplayFixture {
         Instant early = pause();
         consume(1);
 
-        broker = new RetiredFormats(FormatLevel.ONE).restart(broker);
+        broker = new RetiredFormats(1).restart(broker);
         Instant late = pause();
         consume(1);
         restart(true);

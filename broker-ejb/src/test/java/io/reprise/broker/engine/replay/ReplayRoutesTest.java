@@ -10,7 +10,6 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.object.DivertAttributes;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
@@ -117,7 +116,7 @@ class ReplayRoutesTest extends ReplayFixture {
         Runnable change = fillQueueBefore(kind);
         start(ALL);
 
-        broker = new RetiredFormats(FormatLevel.ONE).restart(broker);
+        broker = new RetiredFormats(1).restart(broker);
 
         assertThatThrownBy(change::run).hasMessageContaining("running replay of queue 'q'");
 
@@ -130,7 +129,7 @@ class ReplayRoutesTest extends ReplayFixture {
     void aReplayFromLevelOneAllowsADivertThatDoesNotAffectIt(String source, boolean exclusive) {
         fill("t/1");
         start(ALL);
-        broker = new RetiredFormats(FormatLevel.ONE).restart(broker);
+        broker = new RetiredFormats(1).restart(broker);
 
         divert(source, "elsewhere", exclusive);
 

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.NullMarked;
@@ -42,7 +43,7 @@ class L37FormatLevelTest {
 
     @Test
     void onlyASingleServerWithoutALiveOwnerRaisesTheLevelAtItsStart() throws SQLException {
-        createAt(FormatLevel.SIX);
+        createAt(30, 6);
         try (Database held = connect(UpgradePolicy.HOLD)) {
             assertThat(levelAtStart(UpgradePolicy.ROLLING)).isEqualTo(FormatLevel.SIX);
             try (VpnStore owned = held.openVpn("default", "active")) {
@@ -61,18 +62,10 @@ class L37FormatLevelTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 12})
-    void aClusterMigratesASchemaThatCannotRollAllTheWay(int version) throws SQLException {
-        SchemaMigration.run(dataSource(server.user(), server.password()), false, version);
-
-        assertThat(levelAtStart(UpgradePolicy.ROLLING)).isEqualTo(FormatLevel.LATEST);
-    }
-
     @Test
     @NeedsOwnDatabase
     void aMissingPrivilegeLeavesTheWayBackOpen() throws SQLException {
-        createAt(FormatLevel.SIX);
+        createAt(30, 6);
         server.execute("GRANT SELECT, INSERT, UPDATE, DELETE ON " + schema + ".* TO no_ddl@'%' IDENTIFIED BY 'no_ddl'");
         LevelTable levels = new SqlLevelTable(dataSource("no_ddl", "no_ddl"), false, DatabaseOptions.defaults());
 
@@ -84,7 +77,7 @@ class L37FormatLevelTest {
 
     @Test
     void anInterruptedFinalizingKeepsTheOldLevelAndCanBeCompleted() throws SQLException {
-        createAt(FormatLevel.SIX);
+        createAt(30, 6);
         try (Database first = connect(UpgradePolicy.HOLD)) {
             first.levels().excludeOlderBrokers();
 
@@ -98,21 +91,12 @@ class L37FormatLevelTest {
         }
     }
 
-    @Test
-    void aNodeStartsBetweenTheMigrationsOfASkippedLevelAndCanFinalize() throws SQLException {
-        SchemaMigration.run(
-                dataSource(server.user(), server.password()), false, SchemaMigration.firstVersion(FormatLevel.TWO));
-
-        assertThat(levelAtStart(UpgradePolicy.ROLLING)).isEqualTo(FormatLevel.SIX);
-        assertThat(levelAtStart(UpgradePolicy.AUTOMATIC)).isEqualTo(FormatLevel.LATEST);
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @NeedsOwnDatabase
     @ExpectsBackgroundError("The schema migration failed")
     void aStartResumesOnTheSamePoolOnceThePrivilegesAreGranted(boolean globally) throws SQLException {
-        createAt(FormatLevel.TWO);
+        createAt(22, 2);
         server.execute(
                 "GRANT SELECT, INSERT, UPDATE, DELETE ON %s.* TO %<s@'%%' IDENTIFIED BY 'secret'".formatted(schema));
         DatabaseOptions options = DatabaseOptions.defaults();
@@ -129,7 +113,8 @@ class L37FormatLevelTest {
     }
 
     @Test
-    void aStandbyFinalizesWhenItBecomesTheActiveServer() {
+    void aStandbyFinalizesWhenItBecomesTheActiveServer() throws SQLException {
+        createAt(30, 6);
         ThreadPools pools = new ThreadPools(Thread::new);
         EngineBroker active = EngineBroker.open(
                 () -> connect(UpgradePolicy.HOLD),
@@ -158,34 +143,19 @@ class L37FormatLevelTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ONE, HOLD", "THREE, AUTOMATIC", "FIVE, HOLD", "SIX, ROLLING"})
-    void aRetiredLevelEndsAtTheStartAlsoAfterItsOwnerCrashed(FormatLevel retired, UpgradePolicy policy)
-            throws SQLException {
-        createAt(retired);
-        addOwner(true);
-
-        try (Database database = connect(IMPATIENT.withUpgrade(policy).withOwnerSilence(Duration.ofSeconds(1)))) {
-            assertThat(database.levels().level()).isEqualTo(FormatLevel.SEVEN);
-        }
-
-        assertThat(number("SELECT MAX(level) FROM format_level")).isEqualTo(FormatLevel.SEVEN.number());
-        assertThat(recordedVersion()).isEqualTo(SchemaMigration.lastVersion(FormatLevel.SEVEN));
-    }
-
-    @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @ExpectsBackgroundError("runs a 1.x release")
-    void aNodeWaitsAtARetiredLevelUntilTheOwnerFinalizesOrStops(boolean finalizes) throws SQLException {
-        createAt(FormatLevel.FOUR);
+    @ExpectsBackgroundError("every 1.x node")
+    void aNodeWaitsAtARetiredLevelUntilAnotherRaisesItOrTheOwnerStops(boolean raised) throws SQLException {
+        createAt(30, 6);
         addOwner(false);
         try (Connection owner = server.connect(schema)) {
             SchemaMigration.queryLong(owner, "SELECT GET_LOCK('" + OwnerLock.name(schema, "hr") + "', 0)");
             try (BrokerNode node = new BrokerNode(() -> connect(IMPATIENT))) {
-                node.awaitAlarm("database-away", "Node 'old' runs a 1.x release");
-                assertThat(recordedVersion()).isEqualTo(27);
+                node.awaitAlarm("database-away", "Node 'old' is still using it");
+                assertThat(recordedVersion()).isEqualTo(PREVIOUS_VERSION);
 
-                if (finalizes) {
-                    createAt(FormatLevel.SEVEN);
+                if (raised) {
+                    createAt(SchemaMigration.lastVersion(FormatLevel.SEVEN), 7);
                 } else {
                     SchemaMigration.queryLong(owner, "SELECT RELEASE_ALL_LOCKS()");
                 }
@@ -196,10 +166,44 @@ class L37FormatLevelTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"12, 1, ROLLING", "19, 1, AUTOMATIC", "29, 5, HOLD", "30, 6, ROLLING"})
+    void aRetiredLevelEndsAtTheStartAlsoAfterItsOwnerCrashed(int version, int level, UpgradePolicy policy)
+            throws SQLException {
+        createAt(version, level);
+        addOwner(true);
+
+        try (Database database = connect(IMPATIENT.withUpgrade(policy).withOwnerSilence(Duration.ofSeconds(1)))) {
+            assertThat(database.levels().level()).isEqualTo(FormatLevel.SEVEN);
+        }
+
+        assertThat(number("SELECT MAX(level) FROM format_level")).isEqualTo(7);
+        assertThat(recordedVersion()).isEqualTo(SchemaMigration.lastVersion(FormatLevel.SEVEN));
+    }
+
+    /** The active server has just stopped, and its standby takes over after the new broker's first look. */
+    @Test
+    void aStandbyThatTakesOverKeepsARetiredLevel() throws Exception {
+        createAt(30, 6);
+        addOwner(false);
+
+        FutureTask<Database> start = new FutureTask<>(() -> connect(IMPATIENT));
+        Thread starting = new Thread(start);
+        starting.start();
+        soon().until(() -> start.isDone()
+                || Stream.of(starting.getStackTrace())
+                                .anyMatch(frame -> frame.getMethodName().equals("watch"))
+                        && starting.getState() == Thread.State.TIMED_WAITING);
+        server.execute("UPDATE " + schema + ".vpn_owner SET node = 'standby', epoch = 2");
+
+        assertThatThrownBy(start::get).hasMessageContaining("Node 'standby' is still using it");
+        assertThat(recordedVersion()).isEqualTo(PREVIOUS_VERSION);
+    }
+
     /** An owner on another Galera member shows no lock. */
     @Test
     void aHeartbeatAloneKeepsARetiredLevel() throws SQLException {
-        createAt(FormatLevel.FOUR);
+        createAt(30, 6);
         addOwner(true);
 
         var start = CompletableFuture.runAsync(
@@ -209,15 +213,15 @@ class L37FormatLevelTest {
             return start.isDone();
         });
 
-        assertThatThrownBy(start::join).hasMessageContaining("Node 'old' runs a 1.x release");
-        assertThat(recordedVersion()).isEqualTo(27);
+        assertThatThrownBy(start::join).hasMessageContaining("Node 'old' is still using it");
+        assertThat(recordedVersion()).isEqualTo(PREVIOUS_VERSION);
     }
 
     @Test
     void onlyTheFirstFinalizingDeletesTheSummariesThatARestoreLeftBehind() throws SQLException {
-        createAt(FormatLevel.FOUR);
+        createAt(27, 4);
         DataSource source = dataSource(server.user(), server.password());
-        SchemaMigration.run(source, false, SchemaMigration.lastVersion(FormatLevel.SIX));
+        SchemaMigration.run(source, false, 29);
 
         for (long kept : List.of(0L, 1L)) {
             server.execute("INSERT INTO " + schema + ".entry_segment VALUES ('default', 0, 512, '')");
@@ -239,11 +243,11 @@ class L37FormatLevelTest {
                 .allMatch(sql -> sql.matches("(?s)CREATE TABLE .*|ALTER TABLE \\w+ WAIT 1\\s.*ALGORITHM ?= ?INSTANT"));
     }
 
-    /** Leaves the database as the release of that level does. */
-    private void createAt(FormatLevel released) throws SQLException {
-        SchemaMigration.run(dataSource(server.user(), server.password()), false, SchemaMigration.lastVersion(released));
-        if (released != FormatLevel.OLDEST) {
-            server.execute("INSERT INTO " + schema + ".format_level (level) VALUES (" + released.number() + ")");
+    /** Leaves the database as a release does. Level 1 has no row. */
+    private void createAt(int version, int level) throws SQLException {
+        SchemaMigration.run(dataSource(server.user(), server.password()), false, version);
+        if (level > 1) {
+            server.execute("INSERT INTO " + schema + ".format_level (level) VALUES (" + level + ")");
         }
     }
 

@@ -1,6 +1,5 @@
 package io.reprise.broker.model.access;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -20,10 +19,10 @@ public record ClientIdentity(
         String username,
         String address,
         boolean administrator,
-        @SinceLevel(value = 3, optional = true) boolean inexactName,
-        @SinceLevel(value = 3, optional = true) List<String> aliases,
-        @SinceLevel(value = 4, optional = true) boolean anonymousDefault,
-        @SinceLevel(value = 4, optional = true) boolean vpnRole) {
+        boolean inexactName,
+        List<String> aliases,
+        boolean anonymousDefault,
+        boolean vpnRole) {
     /** The maximum length of a client username, in characters. */
     public static final int LONGEST_USERNAME = 189;
 

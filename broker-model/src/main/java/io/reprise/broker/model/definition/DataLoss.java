@@ -1,6 +1,5 @@
 package io.reprise.broker.model.definition;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import java.util.Locale;
 
 /**
@@ -9,7 +8,6 @@ import java.util.Locale;
  * @param count in the unit of the kind
  * @param description names the object, the amount, the cause and any restore points that break. The wording may change
  */
-@SinceLevel(2)
 public record DataLoss(String vpn, Kind kind, long count, String description) {
     /** What is counted. */
     public enum Kind {

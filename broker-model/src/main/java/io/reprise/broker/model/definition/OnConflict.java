@@ -1,6 +1,5 @@
 package io.reprise.broker.model.definition;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import java.util.Locale;
 
 /** How an import treats an existing object whose settings differ from the document's. */
@@ -12,7 +11,6 @@ public enum OnConflict {
     /** Leaves the object unchanged. */
     KEEP,
     /** Applies the settings that the document names, and keeps the others. */
-    @SinceLevel(2)
     MERGE;
 
     /** Returns the value used in request parameters and settings. */

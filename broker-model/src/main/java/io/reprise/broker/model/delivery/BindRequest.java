@@ -3,7 +3,6 @@ package io.reprise.broker.model.delivery;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 
@@ -36,7 +35,7 @@ public record BindRequest(
         List<TopicFilter> topics,
         String clientSession,
         boolean concurrent,
-        @SinceLevel(value = 6, optional = true) boolean overHttp) {
+        boolean overHttp) {
 
     /** Creates a request for a consumer that is not served over HTTP. */
     public BindRequest(

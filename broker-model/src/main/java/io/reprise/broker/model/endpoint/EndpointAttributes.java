@@ -3,7 +3,6 @@ package io.reprise.broker.model.endpoint;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.endpoint.EndpointAttribute.Declaration;
 import io.reprise.broker.model.endpoint.EndpointAttribute.KindVariant;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.selector.SelectorParser;
 import io.reprise.broker.model.settings.AttributeList;
@@ -218,14 +217,12 @@ public final class EndpointAttributes {
                             "Time on this queue after which a message is deleted, not dead-lettered; 0 means no limit. "
                                     + "Meant for dead message queues. It also applies to the messages that are already there.")
                     .onQueuesOnly())
-            .since(FormatLevel.TWO)
             .unlimitedAtZero();
 
     public static final EndpointAttribute<Boolean> REDELIVERY_DELAY_ORDER_ENABLED = declare(flag(
-                    "redeliveryDelayOrderEnabled",
-                    "Whether later messages wait for one whose redelivery is delayed. "
-                            + "It applies to an exclusive endpoint whose consumer has one session."))
-            .since(FormatLevel.FOUR);
+            "redeliveryDelayOrderEnabled",
+            "Whether later messages wait for one whose redelivery is delayed. "
+                    + "It applies to an exclusive endpoint whose consumer has one session."));
 
     /** All endpoint attributes, in the order in which the management API writes them. */
     public static final List<EndpointAttribute<?>> ALL = List.copyOf(DECLARED);

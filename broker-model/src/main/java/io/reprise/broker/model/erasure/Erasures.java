@@ -4,7 +4,6 @@ import static io.reprise.broker.model.forwarding.Forwarded.Kind.CHANGE;
 import static io.reprise.broker.model.forwarding.Forwarded.Kind.QUERY;
 
 import io.reprise.broker.model.forwarding.Forwarded;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,15 +19,12 @@ public interface Erasures {
      *     invalid; {@code INVALID_SELECTOR}; {@code NOT_ALLOWED} during an upgrade, or if 16 jobs are running
      */
     @Forwarded(CHANGE)
-    @SinceLevel(2)
     ErasureView start(ErasureCriteria criteria, boolean dryRun, String requestedBy);
 
     @Forwarded(QUERY)
-    @SinceLevel(2)
     Optional<ErasureView> find(String id);
 
     /** Returns the running jobs, the last 100 finished erasures and the last 100 dry runs, newest first. */
     @Forwarded(QUERY)
-    @SinceLevel(2)
     List<ErasureView> list();
 }

@@ -9,23 +9,13 @@ import java.util.stream.Stream;
 
 /** A set of stored and link formats. A broker reads all levels that it knows, and writes only its database's (docs/upgrading.md). */
 public enum FormatLevel {
-    /** Schema V18. */
-    ONE,
-    /** Release 1.0: schemas V19 to V22. */
-    TWO,
-    /** Release 1.1: schemas V23 and V24. */
-    THREE,
-    /** Release 1.2: schemas V25 to V27. */
-    FOUR,
-    /** Release 1.3: schemas V28 and V29. */
-    FIVE,
-    /** Releases 1.4 to 1.6: schema V30. */
+    /** Stands for levels 1 to 6 of releases 1.x, up to schema V30. They are only read. */
     SIX,
     /** Release 2.0: schema V31 and later. */
     SEVEN;
 
     /** The level of a format that declares none. */
-    public static final FormatLevel OLDEST = ONE;
+    public static final FormatLevel OLDEST = SIX;
 
     /** The lowest level at which this release runs. The formats of lower ones are only read. */
     public static final FormatLevel MINIMUM = SEVEN;
@@ -41,15 +31,14 @@ public enum FormatLevel {
         }
     };
 
-    /** Returns the level with this number, or throws {@code NOT_SUPPORTED}. */
+    /** Returns the level that stands for this number, or throws {@code NOT_SUPPORTED}. */
     public static FormatLevel numbered(int number) {
         return Stream.of(values())
-                .filter(level -> level.number() == number)
+                .filter(level -> level.number() >= number)
                 .findFirst()
                 .orElseThrow(() -> new BrokerException(
                         ErrorCode.NOT_SUPPORTED,
-                        "This broker supports format levels " + OLDEST.number() + " to " + LATEST.number() + ", not "
-                                + number));
+                        "This broker supports format levels up to " + LATEST.number() + ", not " + number));
     }
 
     /** Returns the level that a declaration's {@link SinceLevel} names, or the oldest. */
@@ -72,7 +61,7 @@ public enum FormatLevel {
     }
 
     public int number() {
-        return ordinal() + 1;
+        return ordinal() + 6;
     }
 
     /** Returns whether the formats of the given level may be written at this one. */

@@ -1,7 +1,5 @@
 package io.reprise.broker.model.live;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
-
 /**
  * Statistics of delivery to live subscribers (topic subscribers without a queue). The counters start when this broker
  * begins serving the VPN.
@@ -48,8 +46,8 @@ public record LiveStatistics(
         long recoveriesInSync,
         long recoveriesResynced,
         long evictedMsgs,
-        @SinceLevel(value = 5, optional = true) long storedSnapshotBytes,
-        @SinceLevel(value = 5, optional = true) long notRetainedMsgs) {
+        long storedSnapshotBytes,
+        long notRetainedMsgs) {
     /** The statistics of a VPN that is not being served. */
     public static final LiveStatistics NONE =
             new LiveStatistics(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);

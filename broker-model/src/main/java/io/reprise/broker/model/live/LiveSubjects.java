@@ -24,8 +24,7 @@ public interface LiveSubjects {
     /**
      * Opens a subscription to the snapshots and their removal. {@code ready} is called as for {@link #subscribe}.
      *
-     * @throws io.reprise.broker.model.error.BrokerException {@code NOT_SUPPORTED} if a node of release 1.3 owns the VPN, {@code
-     *     ACCESS_DENIED} or {@code VPN_DOWN}; nothing has changed
+     * @throws io.reprise.broker.model.error.BrokerException {@code ACCESS_DENIED} or {@code VPN_DOWN}; nothing has changed
      */
     default MirrorSubscription mirror(MirrorRequest request, Runnable ready) {
         throw new UnsupportedOperationException("This implementation has no mirrors");

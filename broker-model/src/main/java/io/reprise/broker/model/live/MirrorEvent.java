@@ -1,6 +1,5 @@
 package io.reprise.broker.model.live;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,18 +16,15 @@ public sealed interface MirrorEvent {
      *
      * @param type {@code SNAPSHOT} while the subscriber starts or catches up, and otherwise {@code UPDATE}
      */
-    @SinceLevel(6)
     record Value(
             LiveMessageType type,
             LiveMessage message,
             @Nullable MirrorPosition position) implements MirrorEvent {}
 
     /** A subject's snapshot was deleted, has expired or was erased. The subscriber may never have received it. */
-    @SinceLevel(6)
     record Deleted(String subject, @Nullable MirrorPosition position) implements MirrorEvent {}
 
     /** All snapshots follow. It is the first event of a subscription without a position, and can come again at any time. */
-    @SinceLevel(6)
     record Reset() implements MirrorEvent {
         @Override
         public @Nullable MirrorPosition position() {
@@ -37,6 +33,5 @@ public sealed interface MirrorEvent {
     }
 
     /** Ends the snapshots and deletions with which the subscriber started or caught up. */
-    @SinceLevel(6)
     record Synced(MirrorPosition position) implements MirrorEvent {}
 }

@@ -2,7 +2,6 @@ package io.reprise.broker.model.live;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,7 +11,6 @@ import java.util.regex.Pattern;
  * @param sequenceId identifies the numbering of the changes, which starts again whenever the VPN opens
  * @param changeNo the change's number
  */
-@SinceLevel(6)
 public record MirrorPosition(long sequenceId, long changeNo) {
     private static final String PREFIX = "mirror1:";
     private static final Pattern TEXT = Pattern.compile(PREFIX + "(\\p{XDigit}{1,16})-(\\d{1,18})");

@@ -1,6 +1,5 @@
 package io.reprise.broker.model.live;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param bufferMessages the number of changes that may wait. A subscriber that is further behind gets only the newest change of each subject
  * @param clientName the name shown to administrators
  */
-@SinceLevel(6)
 public record MirrorRequest(
         List<TopicFilter> filters,
         @Nullable MirrorPosition after,

@@ -1,6 +1,5 @@
 package io.reprise.broker.model.management;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import java.util.Locale;
 
 /**
@@ -102,7 +101,6 @@ public enum AlarmCode {
             "activation or senders",
             "The shared datasource failed its test, so transactions do not commit in one database transaction.",
             "Fix the cause given in the detail. The test is repeated every two seconds."),
-    @SinceLevel(3)
     SHARED_DATASOURCE_UNVALIDATED(
             "activation or senders",
             "The shared datasource does not validate its connections, so it hands out broken ones after a restart of the database.",
@@ -167,114 +165,92 @@ public enum AlarmCode {
             "A replay cannot advance, and the endpoint's live messages wait behind it.",
             "Fix the cause given in the detail: bind or resume a consumer, raise the quota (`maxMsgSpoolBytes` if set, else `maxMsgSpoolUsage`), or delete the messages that no consumer selects. `cancelReplay` restores the previous backlog."),
     /** Reported in the default VPN, because the format level belongs to the database. */
-    @SinceLevel(2)
     UPGRADE_UNFINISHED(
             "database",
             "The database is still at the previous release's format level, so features that need the new one are refused.",
             "When every node runs the new release and you no longer need the way back, run `reprise upgrade finalize`."),
-    @SinceLevel(2)
     RESTORE_POINT_AT_RISK(
             "VPN",
             "The replay log will soon trim, or has trimmed, messages that a recovery from an endpoint's newest restore point needs, or that point is not covered for another reason.",
             "Take a new backup with a restore point, or let the replay log keep more. Delete the points that you no longer need."),
-    @SinceLevel(2)
     MESSAGE_SKIPPED(
             "endpoint",
             "A consumer has skipped a message that is too large for its protocol. The message stays on its endpoint.",
             "Consume the message inside the server, or download its payload and delete it. The alarm clears when the message is gone."),
-    @SinceLevel(2)
     MESSAGES_LEFT_BEHIND(
             "queue or subscription",
             "Messages wait in Artemis without a consumer, are staged for a drain, or are still in Reprise during a move back.",
             "Run `reprise migrate drain`, with `--back` if you are moving back. Its notes say what cannot move."),
-    @SinceLevel(2)
     CONSUMER_AT_LIMIT(
             "endpoint",
             "For ten seconds, a consumer has been at a limit of 1,000 or more unacknowledged messages, and others are waiting.",
             "Let the application acknowledge or commit more often, or raise the endpoint's `maxDeliveredUnackedMsgsPerFlow`."),
-    @SinceLevel(2)
     REPLAY_LOG_TOO_SMALL(
             "replay log",
             "The replay log's quota has trimmed messages that were younger than its `maxMsgAge`.",
             "Raise `maxSpoolUsage`, narrow the topic filter or lower `maxMsgAge`. `reprise retention` shows how far back the log will reach at the present rate."),
-    @SinceLevel(3)
     DELAY_TOO_LONG(
             "endpoint",
             "A message's delivery delay is longer than its time to live or its queue's `maxMsgAge`, so it is removed before it is due.",
             "Raise the limit that the detail names, or shorten the delay. A higher `maxMsgAge` saves the waiting messages. A time to live is fixed at the send, so send those messages again."),
     /** Reported in the default VPN, because the threads belong to the server. */
-    @SinceLevel(3)
     DELIVERY_THREADS_EXHAUSTED(
             "server",
             "The beans use all delivery threads. Each bean still gets one, and its other sessions wait.",
             "See where the beans in the detail wait, with `reprise bean running --stacks`. Fix that, lower their `maxSession`, or raise the system property `reprise.maxDeliveryThreads` and restart the server."),
-    @SinceLevel(3)
     SERVER_HOOK_FAILED(
             "server",
             "An internal part of WildFly that the broker uses is missing or has changed. The detail says what depends on it.",
             "If you need what the detail names, run a supported version of WildFly. Report the failure with `reprise support-bundle`."),
-    @SinceLevel(4)
     MESSAGES_DISCARDED(
             "endpoint",
             "An endpoint did not take a confirmed message, because of its size or a quota. The publisher was not told.",
             "Raise the setting that the detail names, or consume faster. If a replay log has recorded the messages, replay them. Once there is room, the alarm clears within five minutes."),
-    @SinceLevel(4)
     ALIASES_UNRESTRICTED(
             "VPN",
             "An open VPN restricts some users, but their realm does not supply `reprise-username`. Under another name that the realm accepts, such as an email address, they get the ACL profile `default`.",
             "Give each client a client username and set the VPN's `closed`, or let the realm supply `reprise-username` and reload the server."),
-    @SinceLevel(4)
     COMMIT_UNFINISHED(
             "transaction record",
             "A transaction that sent or consumed messages has not committed in another resource for 15 seconds. Its rows there are invisible and locked.",
             "Make the datasource in the detail reachable and writable, and end a database session that has lost its client. XA recovery then commits the transaction. Rolling it back or deleting its record loses the rows."),
     /** Reported in the default VPN, because the record does not say whether it involved the broker. */
-    @SinceLevel(4)
     HEURISTIC_TRANSACTION(
             "transaction record",
             "WildFly does not know how a transaction ended in another resource, and will not complete it.",
             "Compare that resource's data with the messages, and commit or roll back a branch that it still lists. Then run the command in the detail."),
-    @SinceLevel(4)
     JTS_UNSUPPORTED(
             "server",
             "The server uses JTS, which Reprise does not support. After a crash, a bean's rows can be written twice.",
             "Set `jts` to `false` in the `transactions` subsystem, and restart the server."),
-    @SinceLevel(4)
     RECOVERY_FAILED(
             "VPN",
             "The recovery of an application's database has failed. Its endpoints deliver nothing.",
             "Fix the cause that the detail names, and repeat `reprise recover` with its restore. To resume delivery without the work, run `reprise recovery cancel`."),
-    @SinceLevel(5)
     SNAPSHOTS_FILLING(
             "VPN",
             "The stored snapshots exceed 90 % of `maxSnapshotUsage`. At the quota, retained messages that need more room are refused, or not retained if they are direct.",
             "Delete snapshots, set `snapshotExpireTime`, or raise the quota."),
-    @SinceLevel(5)
     APPLICATION_STOPPED(
             "application",
             "The recovery of a database has stopped an application on this server, or could not start it again.",
             "Finish or cancel the recovery. After a failed start, or on a standby, deploy the application yourself. Removing the deployment also clears the alarm."),
-    @SinceLevel(5)
     REPLAY_FALLING_BEHIND(
             "endpoint or recovery",
             "A replay or recovery needs the oldest messages of a replay log that is over 95 % full, or messages that have reached 95 % of its `maxMsgAge`. It fails if they are trimmed.",
             "Raise the log's `maxSpoolUsage` or `maxMsgAge`, or let the replay run faster than the senders."),
-    @SinceLevel(6)
     DESTINATION_SHORTENED(
             "activation",
             "A bean names a queue or topic with slashes that JNDI does not know, and only the text after the last slash is used.",
             "The detail gives both names. Set `useJNDI=false` to use the whole name, or write the short one, and redeploy the application."),
-    @SinceLevel(6)
     INDEX_DAMAGED(
             "range of log entries",
             "Rows of the table `entry_block`, which indexes the log, were damaged. The detail says whether the broker could rebuild them from the log. If it could, nothing is lost.",
             "Check the database's disk. Then run the action `repairLog`, which checks the rest of the index and clears this alarm. If the log is damaged too, restore a backup."),
-    @SinceLevel(6)
     TASK_FAILING(
             "background task",
             "A background task, such as expiry or reclaiming, has failed at every attempt for a minute, although the database is reachable. The default VPN also reports the tasks of the whole server.",
             "Fix the cause that the detail and the server log name. The broker keeps trying, and the alarm clears when the task succeeds."),
-    @SinceLevel(6)
     HEAP_FILLING(
             "VPN",
             "Backlogs, keys and subjects take more than 80 % of the heap that `reprise.engine.backlogMemory` allows. At 100 %, sends to the large holders are refused.",

@@ -1,6 +1,5 @@
 package io.reprise.broker.model.management;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import java.time.Instant;
 
 /**
@@ -12,7 +11,6 @@ import java.time.Instant;
  * @param nextProbeMillis from when it gets its next probe, in epoch milliseconds; 0 if an administrator must resume it
  * @param msgId the message that failed last and is still on the endpoint; 0 if there is none
  */
-@SinceLevel(3)
 public record ConsumerPause(String consumer, String cause, long sinceMillis, long nextProbeMillis, long msgId) {
     /** Returns the cause, and what happens next. */
     public String describe() {

@@ -1,6 +1,5 @@
 package io.reprise.broker.model.management;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import java.util.Optional;
 import java.util.Set;
 
@@ -13,7 +12,7 @@ import java.util.Set;
  * @param deliveryLimitSource {@code endpoint}, or the consumer that sets that limit
  * @param quotaUsedPercent the share of the quota that messages use or prepared transactions have reserved, rounded down
  * @param waitReasons why the endpoint, or one of its consumers, gets no deliveries now
- * @param pause the longest pause of a bean after failures. During an upgrade from 1.0, only the VPN's owner knows the last three components
+ * @param pause the longest pause of a bean after failures
  * @param leftoverSubscriptions the reason of {@code LEFTOVER_SUBSCRIPTION} if that holds, even while another condition comes first
  */
 public record EndpointHealth(
@@ -23,9 +22,9 @@ public record EndpointHealth(
         int deliveryLimit,
         String deliveryLimitSource,
         long quotaUsedPercent,
-        @SinceLevel(value = 3, optional = true) Set<WaitReason> waitReasons,
-        @SinceLevel(value = 3, optional = true) Optional<ConsumerPause> pause,
-        @SinceLevel(value = 3, optional = true) Optional<String> leftoverSubscriptions) {
+        Set<WaitReason> waitReasons,
+        Optional<ConsumerPause> pause,
+        Optional<String> leftoverSubscriptions) {
 
     /** Creates the condition of an endpoint on which no consumer has to wait. */
     public EndpointHealth(

@@ -1,7 +1,5 @@
 package io.reprise.broker.model.management;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
-
 /**
  * The current statistics of an endpoint. Gauges are exact, and counters start when the broker starts.
  *
@@ -54,8 +52,8 @@ public record EndpointStatistics(
         long rejectedMsgs,
         long oldestMsgId,
         long newestMsgId,
-        @SinceLevel(value = 3, optional = true) long stagedMsgCount,
-        @SinceLevel(value = 3, optional = true) long totalMsgCount) {
+        long stagedMsgCount,
+        long totalMsgCount) {
 
     /** A total of 0 stands for the backlog and the reserved messages. */
     public EndpointStatistics {

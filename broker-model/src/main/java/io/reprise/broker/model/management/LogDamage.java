@@ -1,6 +1,5 @@
 package io.reprise.broker.model.management;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import java.util.List;
 import java.util.Map;
 
@@ -13,10 +12,7 @@ import java.util.Map;
  * @param indexDamage a description of each damaged part of the log's index, which is rebuilt without loss
  */
 public record LogDamage(
-        List<Entry> entries,
-        Map<String, Integer> removedMsgs,
-        List<String> failedReplays,
-        @SinceLevel(value = 6, optional = true) List<String> indexDamage) {
+        List<Entry> entries, Map<String, Integer> removedMsgs, List<String> failedReplays, List<String> indexDamage) {
     /** The log needs no repair. */
     public static final LogDamage NONE = new LogDamage(List.of(), Map.of(), List.of());
 

@@ -1,7 +1,5 @@
 package io.reprise.broker.model.management;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
-
 /**
  * The statistics of a REST delivery point, REST consumer or queue binding, as shown in the monitor API. The counters
  * cover this server since the broker started.
@@ -29,8 +27,8 @@ public record PushStatistics(
         long failedMsgs,
         long unreachedMsgs,
         long refusedAttempts,
-        @SinceLevel(value = 2, optional = true) long failingSince,
-        @SinceLevel(value = 2, optional = true) int lastHttpStatus) {
+        long failingSince,
+        int lastHttpStatus) {
     /** Creates the statistics of an object that is not failing. */
     public PushStatistics(
             boolean up,

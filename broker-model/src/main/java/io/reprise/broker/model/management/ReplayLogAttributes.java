@@ -1,6 +1,5 @@
 package io.reprise.broker.model.management;
 
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
@@ -36,7 +35,6 @@ public final class ReplayLogAttributes {
                     "s",
                     0L,
                     "Age at which messages are trimmed from the log; 0 means no limit. Endpoints keep their messages.")
-            .since(FormatLevel.TWO)
             .unlimitedAtZero();
 
     private ReplayLogAttributes() {}

@@ -1,6 +1,5 @@
 package io.reprise.broker.model.management;
 
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
@@ -104,45 +103,40 @@ public final class VpnAttributes {
             "How long the events of a message's history are kept.");
 
     public static final Attribute<Boolean> EXPIRE_WHILE_DISABLED = ALL.declare(
-                    "expireWhileDisabled",
-                    new AttributeType.Flag(),
-                    "",
-                    true,
-                    "Whether messages expire while the VPN is disabled. A move back to Artemis turns it off, and the next move to Reprise turns it on.")
-            .since(FormatLevel.TWO);
+            "expireWhileDisabled",
+            new AttributeType.Flag(),
+            "",
+            true,
+            "Whether messages expire while the VPN is disabled. A move back to Artemis turns it off, and the next move to Reprise turns it on.");
 
     public static final Attribute<Long> DEFAULT_MAX_REDELIVERY = ALL.declare(
-                    "defaultMaxRedelivery",
-                    new AttributeType.Whole(0, 256),
-                    "deliveries",
-                    0L,
-                    "The maxRedelivery of new endpoints that do not set their own; 0 gives them no default.")
-            .since(FormatLevel.FOUR);
+            "defaultMaxRedelivery",
+            new AttributeType.Whole(0, 256),
+            "deliveries",
+            0L,
+            "The maxRedelivery of new endpoints that do not set their own; 0 gives them no default.");
 
     public static final Attribute<Long> DEFAULT_REDELIVERY_DELAY_INITIAL_INTERVAL = ALL.declare(
-                    "defaultRedeliveryDelayInitialInterval",
-                    new AttributeType.Whole(0, 3_600_000),
-                    "ms",
-                    0L,
-                    "The first redelivery delay of new endpoints; 0 gives them no default. "
-                            + "They also get redeliveryDelayEnabled and redeliveryDelayOrderEnabled.")
-            .since(FormatLevel.FOUR);
+            "defaultRedeliveryDelayInitialInterval",
+            new AttributeType.Whole(0, 3_600_000),
+            "ms",
+            0L,
+            "The first redelivery delay of new endpoints; 0 gives them no default. "
+                    + "They also get redeliveryDelayEnabled and redeliveryDelayOrderEnabled.");
 
     public static final Attribute<Long> DEFAULT_REDELIVERY_DELAY_MAX_INTERVAL = ALL.declare(
-                    "defaultRedeliveryDelayMaxInterval",
-                    new AttributeType.Whole(0, 10_800_000),
-                    "ms",
-                    0L,
-                    "The maximum redelivery delay of new endpoints; 0 gives them no default.")
-            .since(FormatLevel.FOUR);
+            "defaultRedeliveryDelayMaxInterval",
+            new AttributeType.Whole(0, 10_800_000),
+            "ms",
+            0L,
+            "The maximum redelivery delay of new endpoints; 0 gives them no default.");
 
     public static final Attribute<Boolean> CLOSED = ALL.declare(
-                    "closed",
-                    new AttributeType.Flag(),
-                    "",
-                    false,
-                    "Whether the VPN admits only administrators, the server's own applications and the users that have a role for it or a client username in it.")
-            .since(FormatLevel.FOUR);
+            "closed",
+            new AttributeType.Flag(),
+            "",
+            false,
+            "Whether the VPN admits only administrators, the server's own applications and the users that have a role for it or a client username in it.");
 
     public static final Attribute<Long> MAX_SNAPSHOT_USAGE = ALL.declare(
                     "maxSnapshotUsage",
@@ -150,16 +144,14 @@ public final class VpnAttributes {
                     "MB",
                     0L,
                     "Quota for stored snapshots, in 10^6 bytes; 0 means no limit. Delayed topic messages count while they wait.")
-            .unlimitedAtZero()
-            .since(FormatLevel.FIVE);
+            .unlimitedAtZero();
 
     public static final Attribute<Long> SPOOL_RESERVE_PERCENT = ALL.declare(
-                    "spoolReservePercent",
-                    new AttributeType.Whole(0, 50),
-                    "%",
-                    0L,
-                    "The last part of the VPN's quota, and of each dead message queue's, that only endpoints that hold little may use; 0 reserves nothing.")
-            .since(FormatLevel.SIX);
+            "spoolReservePercent",
+            new AttributeType.Whole(0, 50),
+            "%",
+            0L,
+            "The last part of the VPN's quota, and of each dead message queue's, that only endpoints that hold little may use; 0 reserves nothing.");
 
     private VpnAttributes() {}
 }

@@ -1,9 +1,6 @@
 package io.reprise.broker.model.management;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
-
 /** Why a consumer may not take a message now, even if one is available. */
-@SinceLevel(3)
 public enum WaitReason {
     /** The session or its flow is closed, or the endpoint has ended. */
     CLOSED,

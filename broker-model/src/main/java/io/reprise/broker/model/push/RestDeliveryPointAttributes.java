@@ -1,6 +1,5 @@
 package io.reprise.broker.model.push;
 
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeList;
 import io.reprise.broker.model.settings.AttributeType;
@@ -17,12 +16,11 @@ public final class RestDeliveryPointAttributes {
             false,
             "Whether the delivery point posts messages. Requests in progress finish when it is disabled.");
     public static final Attribute<Boolean> PAUSED = ALL.declare(
-                    "paused",
-                    new AttributeType.Flag(),
-                    "",
-                    false,
-                    "Stops posting although the delivery point is enabled. Operators set it with the actions `pause` and `resume`.")
-            .since(FormatLevel.TWO);
+            "paused",
+            new AttributeType.Flag(),
+            "",
+            false,
+            "Stops posting although the delivery point is enabled. Operators set it with the actions `pause` and `resume`.");
     public static final Attribute<String> SERVICE = ALL.declare(
             "service", new AttributeType.Text(50), "", "", "Name of the target service, for information only.");
     public static final Attribute<String> VENDOR = ALL.declare(

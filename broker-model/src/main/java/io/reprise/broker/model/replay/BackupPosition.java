@@ -1,6 +1,5 @@
 package io.reprise.broker.model.replay;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -15,11 +14,9 @@ import java.util.stream.Stream;
  * @param timeMillis when the snapshot was taken, and not before that entry
  * @param slots its slots that acknowledge messages, which the log may not have had yet
  */
-@SinceLevel(2)
 public record BackupPosition(long origin, long commitNo, long timeMillis, List<Slot> slots) {
 
     /** @param receipt the encrypted list of the slot's acknowledgements, in hexadecimal */
-    @SinceLevel(2)
     public record Slot(long id, long sequence, String receipt) {
 
         public Slot {

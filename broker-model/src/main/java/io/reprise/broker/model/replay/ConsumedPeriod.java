@@ -1,6 +1,5 @@
 package io.reprise.broker.model.replay;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -15,13 +14,8 @@ import java.util.Optional;
  * @param restorePoint the {@link RestorePoint} that is the exact start, in place of both times; empty for none
  * @param parallel whether beans may process the messages in several sessions at once, which can change their order
  */
-@SinceLevel(2)
 public record ConsumedPeriod(
-        Optional<Instant> after,
-        Optional<Instant> before,
-        boolean acceptGap,
-        String restorePoint,
-        @SinceLevel(value = 3, optional = true) boolean parallel) {
+        Optional<Instant> after, Optional<Instant> before, boolean acceptGap, String restorePoint, boolean parallel) {
 
     /** Allows for the time between an application's commit and the broker's, and for a small difference between their clocks. */
     public static final Duration MARGIN = Duration.ofSeconds(1);

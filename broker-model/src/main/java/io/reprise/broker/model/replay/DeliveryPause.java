@@ -1,6 +1,5 @@
 package io.reprise.broker.model.replay;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import java.time.Duration;
 
 /**
@@ -10,13 +9,7 @@ import java.time.Duration;
  * @param remaining the time until it ends by itself
  * @param waitingFor a sentence on each of the first ten such commits
  */
-@SinceLevel(2)
-public record DeliveryPause(
-        String id,
-        EndpointNames endpoints,
-        long openMsgs,
-        Duration remaining,
-        @SinceLevel(value = 4, optional = true) String waitingFor) {
+public record DeliveryPause(String id, EndpointNames endpoints, long openMsgs, Duration remaining, String waitingFor) {
     public static final Duration MAX_LIMIT = Duration.ofHours(1);
 
     public DeliveryPause(String id, EndpointNames endpoints, long openMsgs, Duration remaining) {

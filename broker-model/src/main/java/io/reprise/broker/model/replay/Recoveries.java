@@ -4,7 +4,6 @@ import static io.reprise.broker.model.forwarding.Forwarded.Kind.CHANGE;
 import static io.reprise.broker.model.forwarding.Forwarded.Kind.QUERY;
 
 import io.reprise.broker.model.forwarding.Forwarded;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import java.util.List;
 
 /**
@@ -16,7 +15,6 @@ public interface Recoveries {
 
     /** Counts what a recovery would redo, and changes nothing. */
     @Forwarded(QUERY)
-    @SinceLevel(3)
     RecoveryPreview preview(RecoveryRequest request);
 
     /**
@@ -27,31 +25,25 @@ public interface Recoveries {
      *     if an endpoint has a running replay, or belongs to a recovery that has further endpoints
      */
     @Forwarded(CHANGE)
-    @SinceLevel(3)
     RecoveryStatus begin(RecoveryRequest request);
 
     /** Reports that the database is restored, and starts to redo the work. The options replace those of the request. */
     @Forwarded(CHANGE)
-    @SinceLevel(3)
     RecoveryStatus redo(long id, RecoveryOptions options);
 
     /** Gives up the message at which the recovery waits, which must be this one. It stays in the replay log. */
     @Forwarded(CHANGE)
-    @SinceLevel(3)
     RecoveryStatus skip(long id, long msgId);
 
     /** Gives up the remaining work, resumes delivery, and begins to start the applications. */
     @Forwarded(CHANGE)
-    @SinceLevel(3)
     RecoveryStatus cancel(long id);
 
     /** Returns one recovery. */
     @Forwarded(QUERY)
-    @SinceLevel(3)
     RecoveryStatus get(long id);
 
     /** Returns the unfinished recoveries and the latest finished ones, at most 64 in all, oldest first. */
     @Forwarded(QUERY)
-    @SinceLevel(3)
     List<RecoveryStatus> list();
 }

@@ -2,7 +2,6 @@ package io.reprise.broker.model.replay;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.forwarding.SinceLevel;
 
 /**
  * How a recovery redoes the work.
@@ -13,13 +12,8 @@ import io.reprise.broker.model.forwarding.SinceLevel;
  * @param ratePerSecond the most messages per second and endpoint; 0 for no limit
  * @param batchSize the most consecutive messages that beans redo in one transaction; 0 for no batches, to which 1 is normalised
  */
-@SinceLevel(3)
 public record RecoveryOptions(
-        boolean dropSends,
-        boolean parallel,
-        boolean acceptGap,
-        int ratePerSecond,
-        @SinceLevel(4) int batchSize) {
+        boolean dropSends, boolean parallel, boolean acceptGap, int ratePerSecond, int batchSize) {
 
     /** The largest {@link #batchSize}. */
     public static final int MAX_BATCH_SIZE = 1_000;

@@ -1,7 +1,6 @@
 package io.reprise.broker.model.replay;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -12,12 +11,8 @@ import java.util.Optional;
  * @param warnings sentences on what could make the result differ from the original
  * @param estimatedTime how long the redo would take; empty if the VPN's owner has not timed a transaction of each endpoint
  */
-@SinceLevel(3)
 public record RecoveryPreview(
-        List<Part> endpoints,
-        List<String> warnings,
-        @SinceLevel(value = 4, optional = true) List<RecoveryRisk> risks,
-        @SinceLevel(value = 4, optional = true) Optional<Duration> estimatedTime) {
+        List<Part> endpoints, List<String> warnings, List<RecoveryRisk> risks, Optional<Duration> estimatedTime) {
     /** A preview without risks or an estimate. */
     public RecoveryPreview(List<Part> endpoints, List<String> warnings) {
         this(endpoints, warnings, List.of(), Optional.empty());
@@ -29,6 +24,5 @@ public record RecoveryPreview(
      * @param missingMsgs the consumed messages that the log lacks, including erased ones
      * @param gap why the recovery needs {@link RecoveryOptions#acceptGap}; empty if it does not
      */
-    @SinceLevel(3)
     public record Part(EndpointKind kind, String name, long redoMsgs, long waitingMsgs, long missingMsgs, String gap) {}
 }

@@ -1,6 +1,5 @@
 package io.reprise.broker.model.replay;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -14,13 +13,11 @@ import java.util.stream.Stream;
  * @param subject the name of the application, bean, endpoint or restore point
  * @param text sentences for the operator
  */
-@SinceLevel(4)
 public record RecoveryRisk(Kind kind, String subject, String text) {
     /** The most risks of one kind that a recovery lists. A further one, with an empty subject, counts the rest. */
     public static final int MAX_PER_KIND = 10;
 
     /** The ordinals are stored. */
-    @SinceLevel(4)
     public enum Kind {
         /** An application may still hold cached rows or keys from before the restore. */
         NOT_RESTARTED,
@@ -35,7 +32,6 @@ public record RecoveryRisk(Kind kind, String subject, String text) {
         /** The broker has no record of what some transactions sent, or of how they committed. */
         UNCHECKED_WORK,
         /** An application may have written to the restored tables before its restart. */
-        @SinceLevel(value = 5, fallback = "NOT_RESTARTED")
         NOT_STOPPED;
 
         /** Returns the value used in the management API. */

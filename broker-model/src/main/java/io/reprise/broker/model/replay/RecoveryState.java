@@ -1,10 +1,8 @@
 package io.reprise.broker.model.replay;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import java.util.Locale;
 
 /** The state of a recovery. The ordinals are stored. */
-@SinceLevel(3)
 public enum RecoveryState {
     /** Delivery has stopped, but some transactions are still open, or the application still runs. */
     STOPPING,

@@ -1,6 +1,5 @@
 package io.reprise.broker.model.replay;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,7 +18,6 @@ import java.util.Optional;
  * @param firstDifferingMsgId the message that the first of those consumed; otherwise 0
  * @param remainingTime how long the redo still takes at its recent rate; empty if it has made no recent progress
  */
-@SinceLevel(3)
 public record RecoveryStatus(
         long id,
         RecoveryRequest request,
@@ -31,11 +29,11 @@ public record RecoveryStatus(
         long missingMsgs,
         long blockingMsgId,
         String reason,
-        @SinceLevel(value = 4, optional = true) boolean blockingMsgFailed,
-        @SinceLevel(value = 4, optional = true) long differingTransactions,
-        @SinceLevel(value = 4, optional = true) long firstDifferingMsgId,
-        @SinceLevel(value = 4, optional = true) List<RecoveryRisk> risks,
-        @SinceLevel(value = 4, optional = true) Optional<Duration> remainingTime) {
+        boolean blockingMsgFailed,
+        long differingTransactions,
+        long firstDifferingMsgId,
+        List<RecoveryRisk> risks,
+        Optional<Duration> remainingTime) {
     /** A status without differences or risks. */
     public RecoveryStatus(
             long id,

@@ -4,7 +4,6 @@ import static io.reprise.broker.model.forwarding.Forwarded.Kind.CHANGE;
 import static io.reprise.broker.model.forwarding.Forwarded.Kind.QUERY;
 
 import io.reprise.broker.model.forwarding.Forwarded;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.search.MessageSearch;
@@ -69,7 +68,6 @@ public interface ReplayLog {
 
     /** Returns whether a logged message was cancelled or replaced by its schedule key, so that replays and exports skip it. */
     @Forwarded(QUERY)
-    @SinceLevel(2)
     default boolean isWithdrawn(long msgId) {
         throw new UnsupportedOperationException("isWithdrawn");
     }
@@ -88,14 +86,12 @@ public interface ReplayLog {
 
     /** Counts the messages that {@link #trimBefore} would remove. */
     @Forwarded(QUERY)
-    @SinceLevel(2)
     default long countBefore(ReplicationGroupMsgId id) {
         throw new UnsupportedOperationException("countBefore");
     }
 
     /** Names the {@link RestorePoint}s that are covered, and would not stay so without the messages up to this id. The oldest comes first. */
     @Forwarded(QUERY)
-    @SinceLevel(3)
     default List<String> restorePointsNeeding(long throughMsgId) {
         throw new UnsupportedOperationException("restorePointsNeeding");
     }

@@ -1,6 +1,5 @@
 package io.reprise.broker.model.replay;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import java.util.List;
 
 /**
@@ -30,11 +29,11 @@ public record ReplayPreview(
         boolean topicFilterEnabled,
         long discardedMsgs,
         long keptMsgs,
-        @SinceLevel(2) long missingMsgs,
-        @SinceLevel(2) long unrecordedBeforeMillis,
-        @SinceLevel(3) String lostWork,
-        @SinceLevel(value = 4, optional = true) List<String> brokenRestorePoints,
-        @SinceLevel(value = 6, optional = true) long replacedMsgs) {
+        long missingMsgs,
+        long unrecordedBeforeMillis,
+        String lostWork,
+        List<String> brokenRestorePoints,
+        long replacedMsgs) {
 
     /** A preview of a replay that replaces no other. */
     public ReplayPreview(

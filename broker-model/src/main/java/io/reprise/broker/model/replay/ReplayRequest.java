@@ -2,7 +2,6 @@ package io.reprise.broker.model.replay;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import java.util.Optional;
 
 /**
@@ -22,7 +21,7 @@ public record ReplayRequest(
         int ratePerSecond,
         String selector,
         boolean keepBacklog,
-        @SinceLevel(2) Optional<ConsumedPeriod> consumed) {
+        Optional<ConsumedPeriod> consumed) {
     public static final int MAX_RATE_PER_SECOND = 1_000_000;
 
     /** A replay of the messages that were published in a range. */

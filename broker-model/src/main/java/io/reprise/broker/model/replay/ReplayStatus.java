@@ -1,7 +1,5 @@
 package io.reprise.broker.model.replay;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
-
 /**
  * The current replay status of an endpoint. Times are in Unix milliseconds, and 0 means never. The values survive a
  * restart unless stated otherwise.
@@ -48,8 +46,8 @@ public record ReplayStatus(
         long heldBackMsgs,
         long setAsideMsgs,
         long skippedMsgs,
-        @SinceLevel(value = 2, optional = true) long deadLetteredMsgs,
-        @SinceLevel(value = 2, optional = true) long discardedMsgs) {
+        long deadLetteredMsgs,
+        long discardedMsgs) {
     /** The status of a replay whose messages left only by acknowledgement. */
     public ReplayStatus(
             ReplayState state,

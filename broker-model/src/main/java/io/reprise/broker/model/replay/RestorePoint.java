@@ -1,6 +1,5 @@
 package io.reprise.broker.model.replay;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import java.time.Instant;
 import java.util.List;
 
@@ -12,7 +11,6 @@ import java.util.List;
  * @param covered whether a recovery can redo everything that those endpoints have acknowledged since
  * @param applications the deployments that its recovery restarts; empty if it was taken only for endpoints
  */
-@SinceLevel(2)
 public record RestorePoint(
         String name,
         Instant time,
@@ -20,7 +18,7 @@ public record RestorePoint(
         Source source,
         EndpointNames endpoints,
         boolean covered,
-        @SinceLevel(4) List<String> applications) {
+        List<String> applications) {
     /** A point without applications. */
     public RestorePoint(
             String name, Instant time, long commitNo, Source source, EndpointNames endpoints, boolean covered) {
@@ -28,7 +26,6 @@ public record RestorePoint(
     }
 
     /** What ties a point to its backup. The ordinal is stored. */
-    @SinceLevel(2)
     public enum Source {
         /** Nothing: it is the position at the time of the request. */
         POSITION,

@@ -1,6 +1,5 @@
 package io.reprise.broker.model.replay;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import java.util.List;
 
 /**
@@ -10,5 +9,4 @@ import java.util.List;
  * @param endpoints those to pause for the backup
  * @param warnings sentences on the beans whose work a recovery would not redo
  */
-@SinceLevel(4)
 public record RestorePointPreview(List<String> applications, EndpointNames endpoints, List<String> warnings) {}

@@ -1,6 +1,5 @@
 package io.reprise.broker.model.replay;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.settings.NameRule;
 import java.util.List;
 import java.util.Map;
@@ -16,15 +15,14 @@ import java.util.Map;
  * @param backupIds by schema, the id that its backup file reports when it is loaded
  * @param keepReplacedAs the name under which a replaced point stays, in place of any point of that name; empty to delete it
  */
-@SinceLevel(2)
 public record RestorePointRequest(
         String name,
         boolean replace,
         EndpointNames endpoints,
         String pauseId,
-        @SinceLevel(4) List<String> applications,
-        @SinceLevel(4) Map<String, String> backupIds,
-        @SinceLevel(4) String keepReplacedAs) {
+        List<String> applications,
+        Map<String, String> backupIds,
+        String keepReplacedAs) {
     private static final NameRule NAME = new NameRule("restorePointName", 100);
 
     /** A point without applications. */

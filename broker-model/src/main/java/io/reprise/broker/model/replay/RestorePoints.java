@@ -4,7 +4,6 @@ import static io.reprise.broker.model.forwarding.Forwarded.Kind.CHANGE;
 import static io.reprise.broker.model.forwarding.Forwarded.Kind.QUERY;
 
 import io.reprise.broker.model.forwarding.Forwarded;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import java.time.Duration;
 import java.util.List;
 
@@ -23,12 +22,10 @@ public interface RestorePoints {
      *     NOT_ALLOWED} if the VPN has 256 points, or the request's pause has not been seen drained
      */
     @Forwarded(CHANGE)
-    @SinceLevel(2)
     RestorePoint create(RestorePointRequest request);
 
     /** Like {@link #create}, at the position of a dump. Throws {@code INVALID_PARAMETER} if that is of another database. */
     @Forwarded(CHANGE)
-    @SinceLevel(2)
     RestorePoint createForBackup(RestorePointRequest request, BackupPosition backup);
 
     /**
@@ -38,43 +35,35 @@ public interface RestorePoints {
      *     node does not answer, or the applications have no endpoint
      */
     @Forwarded(QUERY)
-    @SinceLevel(4)
     default RestorePointPreview preview(List<String> applications, EndpointNames others) {
         throw new UnsupportedOperationException("preview");
     }
 
     /** Returns all points, oldest first. */
     @Forwarded(QUERY)
-    @SinceLevel(2)
     List<RestorePoint> list();
 
     /** Returns one point. */
     @Forwarded(QUERY)
-    @SinceLevel(2)
     RestorePoint get(String name);
 
     /** Deletes a point, unless a stopped recovery needs it. A running replay from it continues. */
     @Forwarded(CHANGE)
-    @SinceLevel(2)
     void delete(String name);
 
     /** Stops new deliveries for at most {@code limit}, and returns at once. Sends and binds continue. */
     @Forwarded(CHANGE)
-    @SinceLevel(2)
     DeliveryPause pause(EndpointNames endpoints, Duration limit);
 
     /** Returns a pause's state. Poll it until the pause is drained. */
     @Forwarded(QUERY)
-    @SinceLevel(2)
     DeliveryPause pauseStatus(String id);
 
     /** Returns the pauses that have not ended. */
     @Forwarded(QUERY)
-    @SinceLevel(2)
     List<DeliveryPause> pauses();
 
     /** Ends a pause. An endpoint delivers again when all its pauses have ended. */
     @Forwarded(CHANGE)
-    @SinceLevel(2)
     void resume(String id);
 }

@@ -1,7 +1,5 @@
 package io.reprise.broker.model.search;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
-
 /**
  * How far a {@link MessageSearch} got.
  *
@@ -10,11 +8,7 @@ import io.reprise.broker.model.forwarding.SinceLevel;
  * @param timedOut whether the time limit ended the page, which may then be short or empty
  * @param nearMiss a sentence about the first message that only the type of a property kept from matching; or empty
  */
-public record SearchProgress(
-        long lastMsgId,
-        boolean atEnd,
-        boolean timedOut,
-        @SinceLevel(value = 2, optional = true) String nearMiss) {
+public record SearchProgress(long lastMsgId, boolean atEnd, boolean timedOut, String nearMiss) {
     /** Progress without a near miss. */
     public SearchProgress(long lastMsgId, boolean atEnd, boolean timedOut) {
         this(lastMsgId, atEnd, timedOut, "");

@@ -8,6 +8,9 @@ import java.util.Optional;
 /** The format level of a broker's database, and the step that raises it (docs/upgrading.md). Thread-safe. */
 public interface UpgradeSpi {
 
+    /** Begins the reason of a node that waits for older ones, in its log and its health check. */
+    String WAITING = "This node does not upgrade the database";
+
     /**
      * The software that a node runs.
      *
@@ -34,7 +37,7 @@ public interface UpgradeSpi {
         });
     }
 
-    /** Returns the level that this node writes, which is the previous release's until it has reached the database. Never blocks. */
+    /** Returns the level that this node writes, which is the minimum until it has reached the database. Never blocks. */
     FormatLevel level();
 
     /** Returns the database's level; empty until this node has reached it. Never blocks. */

@@ -1,6 +1,5 @@
 package io.reprise.broker.model.store;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.IdClass;
@@ -11,7 +10,6 @@ import java.io.Serializable;
 @Entity
 @Table(name = "ack_block")
 @IdClass(AckBlock.Key.class)
-@SinceLevel(2)
 public class AckBlock extends VpnRow {
     @Id
     private long startOffset;

@@ -1,7 +1,6 @@
 package io.reprise.broker.model.vpn;
 
 import io.reprise.broker.model.access.ClientIdentity;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,10 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param vpnOnly whether the user's roles hold only in this VPN. Restore points and recoveries are then limited to the applications
  *     that have all their beans in it
  */
-public record Caller(
-        String vpnName,
-        @Nullable ClientIdentity client,
-        @SinceLevel(5) boolean vpnOnly) {
+public record Caller(String vpnName, @Nullable ClientIdentity client, boolean vpnOnly) {
 
     /** A caller that may recover any application, if it is an administrator. */
     public Caller(String vpnName, @Nullable ClientIdentity client) {

@@ -8,7 +8,6 @@ import static io.reprise.broker.model.forwarding.Forwarded.Kind.STATUS;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.erasure.Erasures;
 import io.reprise.broker.model.forwarding.Forwarded;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.Recoveries;
@@ -67,21 +66,18 @@ public interface Replay {
 
     /** Returns the restore points and the pauses of delivery. Needs an administrator. */
     @Forwarded(HANDLE)
-    @SinceLevel(2)
     default RestorePoints restorePoints(Caller caller) {
         throw new UnsupportedOperationException("restorePoints");
     }
 
     /** Returns the recoveries of applications' databases. Needs an administrator. */
     @Forwarded(HANDLE)
-    @SinceLevel(3)
     default Recoveries recoveries(Caller caller) {
         throw new UnsupportedOperationException("recoveries");
     }
 
     /** Returns the jobs that erase messages from the replay log and every other place. Needs an administrator. */
     @Forwarded(HANDLE)
-    @SinceLevel(2)
     default Erasures erasures(Caller caller) {
         throw new UnsupportedOperationException("erasures");
     }

@@ -111,7 +111,7 @@ final class Topology {
         }
     }
 
-    /** A node of an earlier release, or without a core listener, refuses the request. */
+    /** A node without a core listener refuses the request. */
     private void ask(Cluster.Calls calls, String node) {
         if (awaitedNodes.add(node)) {
             var unused = calls.request(node, TOPIC, new byte[0])

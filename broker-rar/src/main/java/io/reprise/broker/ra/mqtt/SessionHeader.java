@@ -1,7 +1,6 @@
 package io.reprise.broker.ra.mqtt;
 
 import io.reprise.broker.model.access.ClientIdentity;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.spi.access.IdentityKind;
@@ -36,16 +35,8 @@ record SessionHeader(ClientIdentity owner, boolean version5, long expirySeconds,
                 .writeByte(version5 ? 5 : 4)
                 .writeVarLong(expirySeconds)
                 .writeVarLong(disconnectedMillis);
-        addAliases(out);
+        owner.aliases().forEach(out::writeString);
         return out.toByteArray();
-    }
-
-    /** Written at every level, because earlier releases do not read this far. */
-    @SinceLevel(3)
-    private void addAliases(WireWriter out) {
-        for (String alias : owner.aliases()) {
-            out.writeString(alias);
-        }
     }
 
     static SessionHeader decode(byte[] stored) {

@@ -6,7 +6,6 @@ import java.util.Optional;
 
 /**
  * Converts a stream's positions to event ids and back. An id has the form of a message id, and a mark changes the upper half of its origin.
- * A node of an earlier release takes a marked id for that of another VPN, and answers with all snapshots and {@code DATA_RESYNC}.
  */
 final class EventIds {
     private EventIds() {}

@@ -61,12 +61,14 @@ abstract class ReleasedDataTest {
     }
 
     static void open(String release) throws IOException {
-        open(Baseline.DATABASE.lines(release), UpgradePolicy.AUTOMATIC, FormatLevel.LATEST);
+        broker = SampleBroker.on(Baseline.DATABASE.lines(release), UpgradePolicy.AUTOMATIC);
+        assertThat(broker.level()).isEqualTo(FormatLevel.LATEST);
     }
 
-    static void open(List<String> dump, UpgradePolicy policy, FormatLevel expected) {
-        broker = SampleBroker.on(dump, policy);
-        assertThat(broker.level()).isEqualTo(expected);
+    static void openHeld(String releaseName) throws IOException {
+        broker = SampleBroker.on(
+                Baseline.HELD_DATABASE.lines(Release.named(releaseName).folder()), UpgradePolicy.HOLD);
+        assertThat(broker.level()).isEqualTo(FormatLevel.MINIMUM);
     }
 
     static BrokerSpi spi() {

@@ -12,7 +12,6 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointSettings;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.VpnAttributes;
@@ -115,10 +114,8 @@ final class SampleData {
                 broker.broker().createVpn(VpnName.of(SECOND_VPN), VpnSettings.DEFAULTS);
                 SampleData second = new SampleData(broker, SECOND_VPN);
                 second.write();
-                if (broker.level().allows(FormatLevel.FIVE)) {
-                    broker.broker().createVpn(VpnName.of(SchemaV29Data.PAGED_VPN), VpnSettings.DEFAULTS);
-                    new SchemaV29Data(new SampleData(broker, SchemaV29Data.PAGED_VPN)).writePagedLog(sql);
-                }
+                broker.broker().createVpn(VpnName.of(SchemaV29Data.PAGED_VPN), VpnSettings.DEFAULTS);
+                new SchemaV29Data(new SampleData(broker, SchemaV29Data.PAGED_VPN)).writePagedLog(sql);
                 new OriginData(broker.broker()).write();
                 leases = List.of(new SchemaV18Data(first).leaseSlot(), new SchemaV18Data(second).leaseSlot());
             }
@@ -180,22 +177,11 @@ final class SampleData {
         heuristicOutcome();
         doubtedDelivery();
         new SchemaV18Data(this).write();
-        if (broker.level().allows(FormatLevel.TWO)) {
-            new SchemaV22Data(this, replay(), caller).write();
-        }
-        if (broker.level().allows(FormatLevel.THREE)) {
-            new SchemaV24Data(this, broker.broker(), caller).write();
-        }
-        if (broker.level().allows(FormatLevel.FOUR)) {
-            new SchemaV27Data(this, replay(), caller).write();
-        }
-        if (broker.level().allows(FormatLevel.FIVE)) {
-            new SchemaV29Data(this).write();
-        }
-        if (broker.level().allows(FormatLevel.SIX)) {
-            administration.changeVpn(
-                    administration.vpn().settings().with(VpnAttributes.SPOOL_RESERVE_PERCENT, 15L), -1);
-        }
+        new SchemaV22Data(this, replay(), caller).write();
+        new SchemaV24Data(this, broker.broker(), caller).write();
+        new SchemaV27Data(this, replay(), caller).write();
+        new SchemaV29Data(this).write();
+        administration.changeVpn(administration.vpn().settings().with(VpnAttributes.SPOOL_RESERVE_PERCENT, 15L), -1);
     }
 
     private void sessionRecord() {

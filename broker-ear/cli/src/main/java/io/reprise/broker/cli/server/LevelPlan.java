@@ -4,7 +4,6 @@ import io.reprise.broker.cli.connection.BrokerHttp;
 import io.reprise.broker.cli.connection.Semp;
 import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.Fields;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.vpn.Broker;
 import jakarta.json.JsonObject;
 import java.lang.module.ModuleDescriptor.Version;
@@ -14,7 +13,7 @@ import java.util.regex.Pattern;
 /** The part of an upgrade's plan that concerns format levels at which this release does not run (docs/upgrading.md). */
 record LevelPlan(ServerTarget target, ServerState state, Administrator administrator) {
     private static final String STEP = "Upgrade";
-    private static final int LEVEL = FormatLevel.FIVE.number();
+    private static final int LEVEL = 5;
     private static final String RELEASE = "1.3";
     private static final String FINALIZE = "finalize the upgrade to " + RELEASE + " (format level " + LEVEL + ")";
     private static final String WAY_BACK = ". After that, only a backup leads back to a release before " + RELEASE;

@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.cluster.body;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -13,7 +12,6 @@ enum BodyRequest {
     READ,
     /** A one-way frame. */
     DISCARD,
-    @SinceLevel(2)
     BEGIN_DEAD_LETTER;
 
     private static final List<BodyRequest> ALL = List.of(values());

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Records, enums, sealed types, lists, sets, maps and optionals are derived by {@link DerivedCodecs}, and their members may be
  * null. {@link BasicCodecs} lists the other supported types. Reading invalid bytes throws {@code MalformedWireException}.
  *
- * <p>A codec reads every format level. It writes the previous release's, unless it comes from {@link #at}.
+ * <p>A codec reads every format level. It writes the minimum level, unless it comes from {@link #at}.
  */
 public final class ValueCodec<T> {
     private final Writer<T> writer;

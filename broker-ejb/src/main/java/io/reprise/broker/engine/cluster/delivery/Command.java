@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.cluster.delivery;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 
@@ -36,17 +35,11 @@ enum Command {
     TERM,
     CHANGE_QUEUE,
     ANNOTATE,
-    @SinceLevel(3)
     ENABLE_PROBES,
-    @SinceLevel(3)
     MARK_OUTAGE,
-    @SinceLevel(3)
     RESUME,
-    @SinceLevel(4)
     RECORD_ENDING,
-    @SinceLevel(5)
     PRESENT_ALL,
-    @SinceLevel(5)
     REPORT_COMMIT;
 
     private static final Command[] ALL = values();

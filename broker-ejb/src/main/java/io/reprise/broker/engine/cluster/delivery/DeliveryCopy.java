@@ -4,7 +4,6 @@ import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.LinkedDelivery;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.live.Expiry;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -108,7 +107,6 @@ final class DeliveryCopy extends MessageCopy
     }
 
     @Override
-    @SinceLevel(4)
     public void recordEnding(DeliveryEnding ending) {
         session.owner.send(Codecs.ENDING.write(Command.RECORD_ENDING.to(handle), ending));
     }

@@ -3,7 +3,6 @@ package io.reprise.broker.engine.cluster.delivery;
 import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.model.delivery.FlowEnd;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.CommittingFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
@@ -44,7 +43,6 @@ record HostedFlow(Link link, long id, ConsumerFlow flow, VpnSpi vpn, Executor re
     }
 
     /** Synchronized, so that the last notice has the latest state. */
-    @SinceLevel(3)
     private synchronized void reportPause() {
         link.send(
                 ServiceId.DELIVERY,

@@ -13,7 +13,6 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -204,7 +203,6 @@ final class HostedNode implements LinkHandler, LinkedDelivery.Table {
         return session != null && session.present(handle, how == Command.BEGIN_BATCH);
     }
 
-    @SinceLevel(5)
     private void presentAll(long sessionId, WireReader frame, WireWriter answer) {
         List<Long> handles =
                 Stream.generate(frame::readVarLong).limit(frame.readVarInt()).toList();

@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.cluster.delivery;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 
@@ -16,7 +15,6 @@ enum Notice {
     LOCK_DEMANDED,
     LOCK_LOST,
     /** Carries the pause of a flow, if it has one. */
-    @SinceLevel(3)
     PAUSE_CHANGED;
 
     private static final Notice[] ALL = values();

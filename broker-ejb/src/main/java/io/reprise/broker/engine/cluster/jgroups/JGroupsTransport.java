@@ -27,7 +27,10 @@ import org.wildfly.clustering.jgroups.ChannelFactory;
  */
 public final class JGroupsTransport implements Transport {
     private static final System.Logger LOG = SafeLogger.of(JGroupsTransport.class);
-    private static final String CLUSTER = "reprise";
+    private static final String CHANNEL = "reprise";
+
+    /** Releases 1.x join {@code reprise}, so the two never share a view. */
+    private static final String CLUSTER = "reprise-2";
 
     /** Longer than the failure detection of {@code reprise-cluster.cli}. */
     private static final Duration GRACE = Duration.ofSeconds(10);
@@ -77,7 +80,7 @@ public final class JGroupsTransport implements Transport {
 
     private static JChannel channel(ChannelFactory stack) {
         try {
-            return stack.createChannel(CLUSTER);
+            return stack.createChannel(CHANNEL);
         } catch (Exception e) {
             throw new IllegalStateException(
                     "Cannot create the cluster's JGroups channel. Check its stack, and that reprise.cluster.members has the form host[port],host[port]: "

@@ -47,7 +47,7 @@ public final class ClusterLink implements Link {
     private final CompletableFuture<Boolean> settled = new CompletableFuture<>();
     private final CompletableFuture<Boolean> peerEnded = new CompletableFuture<>();
     private volatile Map<ServiceId, LinkHandler> handlers = Map.of();
-    private volatile Terms terms = new Terms(new NodeIdentity("", "", ""), 0, 0, false, ReleaseCodec.UNANNOUNCED);
+    private volatile Terms terms = new Terms(new NodeIdentity("", "", ""), 0, 0, false, UpgradeSpi.Release.CURRENT);
     private volatile Map<ServiceId, List<? extends Enum<?>>> frameTypes = Map.of();
     private volatile boolean established;
     private volatile @Nullable String endReason;

@@ -19,7 +19,7 @@ enum PacketType {
     /** A sequence number, the owner's last commit number, and pieces of frames. Without pieces, it keeps the link alive. */
     DATA;
 
-    static final int PROTOCOL_VERSION = 2;
+    static final int PROTOCOL_VERSION = 3;
 
     private static final List<PacketType> ALL = List.of(values());
 

@@ -1,9 +1,6 @@
 package io.reprise.broker.engine.cluster.live;
 
 import io.reprise.broker.engine.cluster.Link;
-import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.live.MirrorEvent;
 import io.reprise.broker.model.live.MirrorPosition;
 import io.reprise.broker.model.live.MirrorRequest;
@@ -14,15 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A mirror that another node serves. */
 record LinkedMirror(LinkedStream<MirrorEvent, MirrorPosition> stream) implements MirrorSubscription {
-    /** A mirror stores nothing, so it needs only an owner that knows it, and no finalized upgrade. */
     static LinkedMirror open(Link link, Caller caller, MirrorRequest request, Runnable ready) {
-        if (!link.negotiatedLevel().allows(FormatLevel.SIX)) {
-            throw new BrokerException(
-                    ErrorCode.NOT_SUPPORTED,
-                    "The option mirror needs release 1.4, but node '" + link.peerNode() + "', which owns VPN '"
-                            + link.vpnName()
-                            + "', runs an earlier release. Upgrade that node, or subscribe without mirror");
-        }
         return new LinkedMirror(link.handler(LinkedStreams.class)
                 .open(LiveCall.MirrorBatch.class, ready, id -> new LiveCall.OpenMirror(id, caller, request)));
     }

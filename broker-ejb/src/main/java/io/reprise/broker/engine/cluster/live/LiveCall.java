@@ -3,7 +3,6 @@ package io.reprise.broker.engine.cluster.live;
 import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.engine.cluster.codec.ValueCodec;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.live.LiveEvent;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.LiveRequest;
@@ -49,7 +48,6 @@ sealed interface LiveCall {
 
     record AdvanceCursor(long stream, long cursor, boolean discard) implements LiveCall {}
 
-    @SinceLevel(6)
     record OpenMirror(long stream, Caller caller, MirrorRequest request) implements LiveCall {}
 
     /** The answer to {@link Fetch}, with events of type {@code E} and positions of type {@code P}. */
@@ -68,7 +66,6 @@ sealed interface LiveCall {
         P idlePosition();
     }
 
-    @SinceLevel(6)
     record MirrorBatch(
             List<MirrorEvent> events,
             boolean full,
@@ -80,9 +77,7 @@ sealed interface LiveCall {
             boolean full,
             @Nullable String endReason,
 
-            @SinceLevel(value = 5, optional = true) @Nullable
-            Long idlePosition)
-            implements Fetched<LiveEvent, Long> {}
+            @Nullable Long idlePosition) implements Fetched<LiveEvent, Long> {}
 
     /** The answer to {@link ChangeTap} and {@link AdvanceCursor}. */
     record CursorState(long throughMsgId, @Nullable LiveMessage snapshot, boolean finished) {}

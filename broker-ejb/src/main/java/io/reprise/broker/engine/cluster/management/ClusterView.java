@@ -7,7 +7,6 @@ import io.reprise.broker.engine.owner.Owner;
 import io.reprise.broker.engine.owner.OwnerDirectory;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.format.FormatLevel;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.management.AlarmView;
 import io.reprise.broker.model.management.Cluster;
 import io.reprise.broker.model.management.NodeView;
@@ -77,14 +76,9 @@ public final class ClusterView implements ClusterSpi, Cluster.Calls {
         for (String topic : List.of(DELIVERIES_TOPIC, STACKS_TOPIC)) {
             peers.serve(
                     topic,
-                    request -> CompletableFuture.completedFuture(
-                            encode(beans.running(peers.node(), VPN_NAME.decode(request), topic.equals(STACKS_TOPIC)))));
+                    request -> CompletableFuture.completedFuture(DELIVERIES.encode(
+                            beans.running(peers.node(), VPN_NAME.decode(request), topic.equals(STACKS_TOPIC)))));
         }
-    }
-
-    @SinceLevel(2)
-    private static byte[] encode(List<RunningDelivery> deliveries) {
-        return DELIVERIES.encode(deliveries);
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.reprise.broker.engine.cluster.codec.ValueCodec;
 import io.reprise.broker.engine.feature.TransactionManagers;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.spi.management.ServerCommits;
 import io.reprise.broker.model.work.Uninterruptibly;
@@ -17,7 +16,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /** The transaction manager of another node. */
-@SinceLevel(4)
 public record RemoteCommits(Peers peers, String node) implements ServerCommits {
     private static final String UNFINISHED_TOPIC = "unfinished-commits";
     private static final String PROGRESS_TOPIC = "transaction-progress";

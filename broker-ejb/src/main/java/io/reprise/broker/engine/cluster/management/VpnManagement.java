@@ -8,7 +8,6 @@ import io.reprise.broker.engine.change.VpnDefinitions;
 import io.reprise.broker.model.delivery.DurableSubscription;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.forwarding.Forwarded;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.PushStatistics;
 import io.reprise.broker.model.management.VpnEndpoints;
@@ -45,7 +44,6 @@ public interface VpnManagement {
     @Forwarded(CHANGE)
     void setSubscriptions(Caller caller, String queueName, Set<TopicFilter> filters);
 
-    @SinceLevel(6)
     @Forwarded(CHANGE)
     void correctTopic(Caller caller, String endpointName, TopicFilter topic);
 

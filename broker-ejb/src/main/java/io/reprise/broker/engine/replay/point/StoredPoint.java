@@ -6,7 +6,6 @@ import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.RollForward;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.replay.EndpointNames;
@@ -31,15 +30,14 @@ import org.jspecify.annotations.Nullable;
  * @param applications those that its recovery restarts
  * @param backupIds by schema, the id that its backup file reports when it is loaded
  */
-@SinceLevel(2)
 public record StoredPoint(
         String name,
         PointPosition position,
         long logCreatedMillis,
         long lastMsgId,
         EndpointNames endpoints,
-        @SinceLevel(4) List<String> applications,
-        @SinceLevel(4) Map<String, String> backupIds) {
+        List<String> applications,
+        Map<String, String> backupIds) {
     private static final int FORMAT = 1;
 
     public long commitNo() {
@@ -100,7 +98,6 @@ public record StoredPoint(
         return new RestorePointRow(vpn, name, out.toByteArray());
     }
 
-    @SinceLevel(4)
     private void writeApplications(WireWriter out) {
         writeAll(out, applications, out::writeString);
         writeAll(

@@ -124,7 +124,7 @@ final class ConsumerRisks {
                             Kind.UNCHECKED_WORK,
                             name,
                             consumer(work) + " acknowledged " + work.unknown + " of " + work.total
-                                    + " messages before the upgrade was finalized or the replay log was created. Their order and sends are not checked."));
+                                    + " messages before the replay log was created, or with a release before 1.2. Their order and sends are not checked."));
         }
         return risks;
     }

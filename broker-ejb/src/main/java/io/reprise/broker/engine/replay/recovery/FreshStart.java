@@ -4,7 +4,6 @@ import io.reprise.broker.engine.feature.NodeApplications;
 import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.replay.point.ApplicationAccess;
 import io.reprise.broker.engine.replay.point.StoredPoint;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.spi.management.ApplicationServer;
@@ -33,12 +32,7 @@ import java.util.stream.Stream;
  * @param obstacle what the restore or the redo waits for; empty if it does not wait
  * @param vpnOnly whether the stop was requested with roles for this VPN only
  */
-@SinceLevel(4)
-record FreshStart(
-        List<String> applications,
-        List<String> staleIds,
-        String obstacle,
-        @SinceLevel(5) boolean vpnOnly) {
+record FreshStart(List<String> applications, List<String> staleIds, String obstacle, boolean vpnOnly) {
     static final FreshStart NONE = new FreshStart(List.of(), List.of(), "");
 
     FreshStart(List<String> applications, List<String> staleIds, String obstacle) {

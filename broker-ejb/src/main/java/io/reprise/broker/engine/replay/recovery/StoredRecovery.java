@@ -5,7 +5,6 @@ import io.reprise.broker.engine.log.CommitRange;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.replay.point.StoredPoint;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.replay.EndpointNames;
@@ -26,7 +25,6 @@ import java.util.stream.Collectors;
  * @param generations by endpoint id, the generation of its replay; 0 before the redo
  * @param supersededCommitNos by endpoint id, the commit at which a redo from an older point took up its {@link LostWork}
  */
-@SinceLevel(3)
 record StoredRecovery(
         long id,
         RecoveryRequest request,
@@ -35,13 +33,12 @@ record StoredRecovery(
         Map<Long, Integer> generations,
         Progress progress,
         Map<Long, Long> supersededCommitNos,
-        @SinceLevel(4) FreshStart freshStart)
+        FreshStart freshStart)
         implements RedoRecord {
 
     private static final int FORMAT = 1;
 
     /** @param reason while it is redoing, what it will lack */
-    @SinceLevel(3)
     record Progress(
             RecoveryState state,
             long total,
@@ -198,7 +195,6 @@ record StoredRecovery(
         return new RecoveryRow(vpn, id, out.toByteArray());
     }
 
-    @SinceLevel(4)
     private void writeFindings(WireWriter out) {
         out.writeVarLong(progress.differing().transactions())
                 .writeVarLong(progress.differing().firstMsgId());
@@ -220,7 +216,6 @@ record StoredRecovery(
         }
     }
 
-    @SinceLevel(5)
     private static void markVpnOnly(WireWriter out) {
         out.writeByte(1);
     }

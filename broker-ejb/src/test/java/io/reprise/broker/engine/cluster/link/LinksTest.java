@@ -166,7 +166,7 @@ class LinksTest {
         raw.send(address, PacketType.GREETING.begin(7).writeVarInt(99).toByteArray());
         assertThat(answers.take())
                 .isEqualTo(
-                        PacketType.end(7, "node 'a' uses cluster protocol version 2, not 99", ClusterLink.ANY_REQUEST));
+                        PacketType.end(7, "node 'a' uses cluster protocol version 3, not 99", ClusterLink.ANY_REQUEST));
         raw.send(address, PacketType.DATA.begin(7).toByteArray());
         assertThat(answers.take()).isEqualTo(PacketType.end(7, "the other node has ended it", ClusterLink.ANY_REQUEST));
     }

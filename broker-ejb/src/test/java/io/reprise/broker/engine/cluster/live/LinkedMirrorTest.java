@@ -3,21 +3,17 @@ package io.reprise.broker.engine.cluster.live;
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static java.util.stream.IntStream.range;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.TableClient;
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.build.BuildInfo;
 import io.reprise.broker.model.live.MirrorRequest;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
-import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.testing.SubscriberTable;
 import io.reprise.broker.model.testing.SubscriberTable.Rules;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.Broker;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -53,17 +49,6 @@ class LinkedMirrorTest {
         soon().pollInSameThread().until(() -> !mirror.read(1) && mirror.isEnded());
         mirror.reconnect();
         awaitPrices(mirror);
-    }
-
-    @Test
-    void ownerOfThePreviousReleaseRefusesByName() {
-        InMemoryCluster.Node old =
-                cluster.add("old", "old", new UpgradeSpi.Release(new BuildInfo("1.3.0", "unknown"), 5));
-        cluster.awaitReady();
-        cluster.handOver(Broker.DEFAULT_VPN, old);
-        cluster.awaitReady();
-
-        assertThatThrownBy(this::connect).hasMessageContaining("mirror needs release 1.4, but node 'old'");
     }
 
     private TableClient connect() {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.RecoveryRequest;
@@ -99,7 +98,7 @@ class ConsumerRisksTest extends RecoveryFixture {
         long id = recover(RecoveryOptions.DROP_SENDS);
         consumeAndSend("1");
 
-        upgradeFrom(FormatLevel.THREE);
+        upgradeFrom(3);
         consumeAndSend("2");
 
         assertThat(await(id, RecoveryState.COMPLETE).redoneMsgs()).isEqualTo(2);

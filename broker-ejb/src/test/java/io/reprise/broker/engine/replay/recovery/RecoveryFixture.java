@@ -18,7 +18,6 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.BackupPosition;
 import io.reprise.broker.model.replay.EndpointNames;
@@ -151,8 +150,8 @@ public abstract class RecoveryFixture extends RestorePointFixture {
     }
 
     /** Restarts the broker as if an earlier release had written its log. */
-    protected void upgradeFrom(FormatLevel retired) {
-        upgradeFrom(new RetiredFormats(retired));
+    protected void upgradeFrom(int retiredLevel) {
+        upgradeFrom(new RetiredFormats(retiredLevel));
     }
 
     protected void upgradeFrom(RetiredFormats formats) {

@@ -13,7 +13,6 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DurableSubscription;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -290,7 +289,7 @@ class RecoveryStateTest extends RecoveryFixture {
         Stream.of(3, 2).map(open::get).forEach(this::acknowledge);
         BranchId branch = new BranchId(1, new byte[] {1}, new byte[] {1});
         broker.vpn().prepare(branch, WorkUnit.acknowledging(open.get(1))).orThrow();
-        upgradeFrom(FormatLevel.TWO);
+        upgradeFrom(2);
         broker.vpn().commitPrepared(branch).orThrow();
         acknowledge(take("q", 1).get(0));
         recover(RecoveryOptions.DEFAULT);

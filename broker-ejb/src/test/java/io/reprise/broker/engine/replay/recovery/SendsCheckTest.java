@@ -8,7 +8,6 @@ import io.reprise.broker.engine.log.SendsDigest;
 import io.reprise.broker.model.erasure.ErasureCriteria;
 import io.reprise.broker.model.erasure.ErasureState;
 import io.reprise.broker.model.erasure.Erasures;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
@@ -158,8 +157,7 @@ class SendsCheckTest extends RecoveryFixture {
         publish("q", "a", "b", "c");
         List<Message> sent = List.of(map("b2 a1"), map("a3 b4"));
         commit(2, sent.get(0), sent.get(1));
-        upgradeFrom(
-                new RetiredFormats(FormatLevel.FOUR, Map.of(SendsDigest.of(sent, true), SendsDigest.of(sent, false))));
+        upgradeFrom(new RetiredFormats(4, Map.of(SendsDigest.of(sent, true), SendsDigest.of(sent, false))));
         commit(1, map("a5 b6"));
         long id = recover(RecoveryOptions.DROP_SENDS);
 

@@ -2,12 +2,10 @@ package io.reprise.broker.model.spi.consumer;
 
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.error.ErrorText;
-import io.reprise.broker.model.forwarding.SinceLevel;
 
 /**
  * How a consumer ended a delivery that failed. It stands in for the cause where the broker cannot see the consumer's exception.
  */
-@SinceLevel(4)
 public enum DeliveryEnding {
     ROLLED_BACK("had its transaction rolled back"),
     RECOVERED("recovered its session without acknowledging the message"),

@@ -1,6 +1,5 @@
 package io.reprise.broker.model.spi.consumer;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import java.time.Duration;
 
 /**
@@ -11,7 +10,6 @@ import java.time.Duration;
  * @param interval the time between probes; zero if the bean has set none
  * @param serial whether the bean has a single session, and so may depend on the order of its messages
  */
-@SinceLevel(3)
 public record PausePolicy(String bean, int failures, Duration interval, boolean serial) {
     private static final Duration DEFAULT_OUTAGE_INTERVAL = Duration.ofSeconds(10);
 

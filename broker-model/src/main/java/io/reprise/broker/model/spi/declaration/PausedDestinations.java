@@ -1,13 +1,11 @@
 package io.reprise.broker.model.spi.declaration;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.Collection;
 import java.util.Set;
 
 /** The queues and topics that are paused in one application server, by their names in the VPN. */
-@SinceLevel(2)
 public record PausedDestinations(Set<String> queues, Set<String> topics) {
     public static final PausedDestinations NONE = new PausedDestinations(Set.of(), Set.of());
 

@@ -1,6 +1,5 @@
 package io.reprise.broker.model.spi.management;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.spi.BrokerSpi;
 import java.util.List;
 import java.util.Set;
@@ -23,7 +22,6 @@ public interface ApplicationServer {
     void release(Hold hold);
 
     /** The recovery for which an application is stopped. */
-    @SinceLevel(5)
     record Hold(String vpnName, long recoveryId) {}
 
     /** The engine's side, which {@code BrokerSpi.shared} returns. */

@@ -1,7 +1,6 @@
 package io.reprise.broker.model.spi.management;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.forwarding.SinceLevel;
 
 /**
  * A message that a bean is processing.
@@ -9,7 +8,6 @@ import io.reprise.broker.model.forwarding.SinceLevel;
  * @param activation see {@link ActivationView#name}
  * @param stackTrace the top of the thread's stack, one frame per line; empty unless it was requested
  */
-@SinceLevel(2)
 public record RunningDelivery(
         String node,
         String activation,

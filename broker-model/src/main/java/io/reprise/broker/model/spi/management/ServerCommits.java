@@ -1,6 +1,5 @@
 package io.reprise.broker.model.spi.management;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.spi.BrokerSpi;
 import java.util.List;
@@ -19,10 +18,8 @@ public interface ServerCommits {
      * @param awaited the resources, with the cause of the delay where it is known
      * @param endpointName from which it consumed; empty for none or several
      */
-    @SinceLevel(4)
     record Unfinished(String id, String vpnName, String awaited, String endpointName) {}
 
-    @SinceLevel(4)
     enum Progress {
         /** It belongs to another server, or has ended without a decision to commit. */
         UNKNOWN,

@@ -1,6 +1,5 @@
 package io.reprise.broker.model.spi.transfer;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.management.EndpointView;
 import org.jspecify.annotations.Nullable;
 
@@ -12,13 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @param staged whether its new messages go to a staging queue
  * @param subscriber see {@link Transfers#noteSubscriber}; null if it is not known
  */
-@SinceLevel(2)
 public record EndpointBacklog(
         EndpointView endpoint,
         long messages,
         long hiddenMessages,
         boolean staged,
-        @SinceLevel(value = 3, optional = true) @Nullable SubscriberText subscriber) {
+        @Nullable SubscriberText subscriber) {
     public EndpointKey key() {
         return new EndpointKey(endpoint.kind(), endpoint.name());
     }

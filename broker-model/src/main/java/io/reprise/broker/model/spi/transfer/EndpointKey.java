@@ -1,11 +1,9 @@
 package io.reprise.broker.model.spi.transfer;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.Sha256;
 
 /** Names a queue or a topic endpoint. */
-@SinceLevel(2)
 public record EndpointKey(EndpointKind kind, String name) {
     /** The name prefix of the queues on which new messages wait during a {@linkplain Transfers#hold hold}. */
     public static final String STAGING_PREFIX = "#HOLD/";

@@ -1,6 +1,5 @@
 package io.reprise.broker.model.spi.transfer;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.Message;
 import java.util.Optional;
 
@@ -11,7 +10,6 @@ import java.util.Optional;
  * @param deadFrom the endpoint to which a retry returns it, if it is a dead letter
  * @param expired whether a dead letter is one because it expired
  */
-@SinceLevel(2)
 public record ImportedMessage(Message message, long expirationMillis, Optional<EndpointKey> deadFrom, boolean expired) {
     public ImportedMessage withMessage(Message changed) {
         return new ImportedMessage(changed, expirationMillis, deadFrom, expired);

@@ -1,6 +1,5 @@
 package io.reprise.broker.model.spi.transfer;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.MessageText;
 import java.util.Optional;
 
@@ -12,7 +11,6 @@ import java.util.Optional;
  * @param selector empty for none
  * @param translated whether Artemis's client renames the header fields in the selector. Its adapter for beans does not
  */
-@SinceLevel(3)
 public record SubscriberText(String address, String selector, boolean translated) {
     /** Twice the longest selector, for the white space around it. */
     private static final int MAX_CHARACTERS = 8_000;

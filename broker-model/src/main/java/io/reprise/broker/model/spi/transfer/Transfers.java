@@ -4,7 +4,6 @@ import static io.reprise.broker.model.forwarding.Forwarded.Kind.CHANGE;
 import static io.reprise.broker.model.forwarding.Forwarded.Kind.QUERY;
 
 import io.reprise.broker.model.forwarding.Forwarded;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.publish.CommitTicket;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
@@ -21,12 +20,10 @@ public interface Transfers {
      * Lists the durable endpoints, except for staging queues. In a disabled VPN, this first ends the clients' flows. They would last until the
      * next periodic check, and could take a message that a move back has copied.
      */
-    @SinceLevel(2)
     @Forwarded(QUERY)
     List<EndpointBacklog> backlogs();
 
     /** Creates a durable subscription unless it exists. Its first subscriber becomes its owner, and decides whether it is shared. */
-    @SinceLevel(2)
     @Forwarded(CHANGE)
     void adoptSubscription(String name, TopicFilter topic, String selector);
 
@@ -34,7 +31,6 @@ public interface Transfers {
      * Keeps the text of a subscriber that has just connected, until the subscription's topic or selector changes. Does nothing if they
      * differ from the given ones already.
      */
-    @SinceLevel(3)
     @Forwarded(CHANGE)
     void noteSubscriber(String name, TopicFilter topic, String selector, SubscriberText text);
 
@@ -45,7 +41,6 @@ public interface Transfers {
      * @param messages their large bodies must have been uploaded, because a link carries only a reference
      * @param ticket finds the outcome after any failure
      */
-    @SinceLevel(2)
     @Forwarded(CHANGE)
     void add(EndpointKey endpoint, List<ImportedMessage> messages, CommitTicket ticket);
 
@@ -54,17 +49,14 @@ public interface Transfers {
      *
      * @param origin that of the ids. If the VPN's differs, as after a restore, they may denote other messages, and nothing is removed
      */
-    @SinceLevel(2)
     @Forwarded(CHANGE)
     void remove(EndpointKey endpoint, long origin, List<Long> msgIds);
 
     /** Keeps newly published messages on a staging queue, so that those from {@link #add} come first. The endpoint need not exist yet. */
-    @SinceLevel(2)
     @Forwarded(CHANGE)
     void hold(EndpointKey endpoint);
 
     /** Moves the next staged messages to their endpoint, and ends the hold after the last. Returns false if it could do neither. */
-    @SinceLevel(2)
     @Forwarded(CHANGE)
     boolean release(EndpointKey endpoint);
 }

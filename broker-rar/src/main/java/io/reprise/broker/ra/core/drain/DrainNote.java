@@ -1,7 +1,6 @@
 package io.reprise.broker.ra.core.drain;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.CommitTicket;
@@ -22,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * @param moved the totals by Artemis's queue id, which is negated for the way back
  * @param open the batch that may be in both brokers
  */
-@SinceLevel(2)
 record DrainNote(
         boolean disabledVpn,
         CommitTicket ticket,

@@ -19,7 +19,7 @@ public record NestedTemporaries(Map<String, String> entries) {
     public static final NestedTemporaries NONE = new NestedTemporaries(Map.of());
     public static final int MAX_DESTINATIONS = 100;
 
-    /** A node of release 1.5 passes the entries on as properties. Artemis's client lists none that begins with {@code JMS}. */
+    /** Begins the names of the entries among the envelope's stored properties. */
     private static final String PREFIX = "JMSRepriseTemporary";
 
     private static final Pattern ADDRESS =
