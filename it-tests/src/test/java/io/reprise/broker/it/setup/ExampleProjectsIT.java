@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.manual.PageShell;
 import io.reprise.broker.it.process.FileTree;
+import io.reprise.broker.it.release.Release;
+import io.reprise.broker.model.build.BuildInfo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,10 +18,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Builds the example projects outside the checkout, against the artifacts of this build. A failed build keeps its folder. */
+/** Builds the example projects, and those of the last release, outside the checkout, against the artifacts of this build. A failed build keeps its folder. */
 @Tag("system")
 class ExampleProjectsIT {
     private static final Path EXAMPLES = Path.of("examples").toAbsolutePath();
+    private static final String GIT = "git -C '" + Path.of("..").toAbsolutePath() + "' ";
+    private static final String RELEASED = Release.last().commit() + ":it-tests/examples";
 
     /** Reaches the JVMs that Galleon and the examples start themselves. */
     static final Map<String, String> FASTER_STARTS =
@@ -34,6 +38,12 @@ class ExampleProjectsIT {
         }
     }
 
+    static Stream<String> releasedExamples() throws InterruptedException {
+        return new PageShell(Path.of("target"))
+                .run(GIT + "ls-tree -d --name-only " + RELEASED)
+                .lines();
+    }
+
     @ParameterizedTest
     @MethodSource("examples")
     void exampleBuildsAndPassesItsTests(Path example) throws Exception {
@@ -41,11 +51,25 @@ class ExampleProjectsIT {
         FileTree.copy(example, project);
         FileTree.delete(project.resolve("target"));
 
+        assertVerifies(project);
+    }
+
+    @ParameterizedTest
+    @MethodSource("releasedExamples")
+    void exampleOfTheLastReleasePassesUnchanged(String name) throws Exception {
+        new PageShell(folder).run(GIT + "archive --prefix=" + name + "/ " + RELEASED + "/" + name + " | tar -x");
+
+        assertVerifies(folder.resolve(name));
+    }
+
+    private void assertVerifies(Path project) throws Exception {
+        String command = LocalRepository.MVN + "verify -Dreprise.version="
+                + BuildInfo.current().version() + " -Dwildfly.version=" + System.getProperty("version.wildfly");
         try (LocalRepository repository = new LocalRepository(folder.resolve("repository"))) {
             String output = new PageShell(project)
                     .with(repository.environment())
                     .with(FASTER_STARTS)
-                    .run(LocalRepository.MVN + "verify -Dwildfly.version=" + System.getProperty("version.wildfly"));
+                    .run(command);
 
             assertThat(output)
                     .containsPattern("Tests run: [1-9]\\d*, Failures: 0, Errors: 0, Skipped: 0, .* in \\S+IT\\b");
