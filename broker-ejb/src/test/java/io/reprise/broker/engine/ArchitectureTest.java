@@ -1,8 +1,6 @@
 package io.reprise.broker.engine;
 
-import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.conditions.ArchConditions.be;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -23,7 +21,6 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.reprise.broker.model.spi.ThreadPools;
 import jakarta.ejb.Singleton;
 import java.io.IOException;
-import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -93,7 +90,7 @@ class ArchitectureTest {
                     "io.reprise.broker.model..");
 
     @ArchTest
-    static final ArchTests usesTheSpi = ArchTests.in(SpiRules.class);
+    static final ArchTests sharedRules = ArchTests.in(SharedRules.class);
 
     @ArchTest
     static final ArchRule theSpiNeitherDeclaresNorInheritsDefaultMethods = noClasses()
@@ -103,14 +100,15 @@ class ArchitectureTest {
             .areInterfaces()
             .should(be(describe(
                     "an interface with a default method",
-                    type -> Stream.of(type.reflect().getMethods()).anyMatch(Method::isDefault))));
+                    type -> Stream.of(type.reflect().getMethods())
+                            .anyMatch(method -> method.isDefault() && !method.isBridge()))));
 
     @ArchTest
-    static final ArchRule onlyTheAdaptersSeeTheSpiFromTheRestOfTheModel = noClasses()
+    static final ArchRule theRestOfTheModelDoesNotSeeTheSpi = noClasses()
             .that()
             .resideInAPackage("io.reprise.broker.model..")
             .and()
-            .resideOutsideOfPackages("io.reprise.broker.model.spi..", SpiRules.COMPAT)
+            .resideOutsideOfPackage("io.reprise.broker.model.spi..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.reprise.broker.model.spi..");
@@ -275,11 +273,8 @@ class ArchitectureTest {
             .beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule theModelsPackagesHaveNoCycles = slices().matching("io.reprise.broker.model.(*)..")
-            .should()
-            .beFreeOfCycles()
-            // Static and default methods of the public API delegate to the adapters in the compatibility package.
-            .ignoreDependency(alwaysTrue(), resideInAPackage(SpiRules.COMPAT));
+    static final ArchRule theModelsPackagesHaveNoCycles =
+            slices().matching("io.reprise.broker.model.(*)..").should().beFreeOfCycles();
 
     @ArchTest
     static final ArchRule onlyThreadPoolsCreatesThreads = noClasses()

@@ -19,7 +19,7 @@ import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.conditions.ArchConditions;
 import io.reprise.broker.engine.ServerAccessRule;
-import io.reprise.broker.engine.SpiRules;
+import io.reprise.broker.engine.SharedRules;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Date;
@@ -36,7 +36,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 @ArchTag("no-linked-rerun")
 class ArchitectureTest {
     @ArchTest
-    static final ArchTests usesTheSpi = ArchTests.in(SpiRules.class);
+    static final ArchTests sharedRules = ArchTests.in(SharedRules.class);
 
     @ArchTest
     static final ArchRule reachesTheEngineOnlyThroughTheSpi = classes()

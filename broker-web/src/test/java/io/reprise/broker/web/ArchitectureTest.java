@@ -13,7 +13,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import io.reprise.broker.engine.ServerAccessRule;
-import io.reprise.broker.engine.SpiRules;
+import io.reprise.broker.engine.SharedRules;
 import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +34,7 @@ import java.util.concurrent.TimeUnit;
 @AnalyzeClasses(packages = "io.reprise.broker.web", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
     @ArchTest
-    static final ArchTests usesTheSpi = ArchTests.in(SpiRules.class);
+    static final ArchTests sharedRules = ArchTests.in(SharedRules.class);
 
     @ArchTest
     static final ArchRule reachesTheEngineOnlyThroughTheSpi = classes()

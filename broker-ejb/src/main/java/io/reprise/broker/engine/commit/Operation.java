@@ -2,7 +2,7 @@ package io.reprise.broker.engine.commit;
 
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
-import io.reprise.broker.model.spi.PendingOutcomeSpi;
+import io.reprise.broker.model.publish.PendingOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A request to the {@link Committer}, which stores many requests in one log entry (commit). It moves from QUEUED through TAKEN to SETTLED
  * [LOG.md L5]. The caller's thread creates it and waits for it, and the committer takes and settles it. State changes are atomic.
  */
-public abstract class Operation implements PendingOutcomeSpi {
+public abstract class Operation implements PendingOutcome {
     private final AtomicReference<OperationState> state = new AtomicReference<>(OperationState.QUEUED);
     private final long timeoutNanos;
     private volatile @Nullable CommitOutcome outcome;

@@ -143,7 +143,7 @@ public final class EndpointDispatch {
 
     // ---- Flows ----
 
-    /** Binds a consumer; see {@link io.reprise.broker.model.vpn.MessageVpn#bind}. */
+    /** Binds a consumer; see {@link io.reprise.broker.model.spi.RedeliverySpi#bindFlow}. */
     public ConsumerFlow bind(EngineFlow flow) {
 
         synchronized (monitor) {

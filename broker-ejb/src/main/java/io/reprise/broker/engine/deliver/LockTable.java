@@ -3,7 +3,7 @@ package io.reprise.broker.engine.deliver;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.WorkUnit;
-import io.reprise.broker.model.vpn.ClusterLock;
+import io.reprise.broker.model.spi.ClusterLock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ public final class LockTable {
         fence = new Fence(tokens.next());
     }
 
-    /** See {@link io.reprise.broker.model.vpn.Coordination#tryLock}. Never blocks. */
+    /** See {@link io.reprise.broker.model.spi.CoordinationSpi#tryLock}. Never blocks. */
     public Optional<ClusterLock> tryLock(String name, String demand, ClusterLock.Holder holder) {
         Held wanted = new Held(name, holder);
         Held current;

@@ -48,9 +48,6 @@ public abstract class Feature<T> {
         }
         try {
             return type.getMethod(method.getName(), method.getParameterTypes()).invoke(host().router(type), arguments);
-        } catch (NoSuchMethodException onlyInThePublicView) {
-            // Only the public view has this method. It delegates to the internal view, and that call is routed.
-            return localCall.call();
         } catch (InvocationTargetException e) {
             throw e.getCause() instanceof Exception failure ? failure : e;
         }

@@ -12,7 +12,6 @@ import io.reprise.broker.engine.store.LibraryLogFilter;
 import io.reprise.broker.engine.store.UpgradePolicy;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.engine.vpn.EngineThreads;
-import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.definition.OnConflict;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -24,8 +23,6 @@ import io.reprise.broker.model.spi.management.BacklogFile;
 import io.reprise.broker.model.spi.management.Checklist;
 import io.reprise.broker.model.spi.management.ServerHooks;
 import io.reprise.broker.model.spi.testing.TestControl;
-import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.BrokerLocator;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
@@ -52,11 +49,11 @@ import javax.sql.DataSource;
  */
 @Singleton
 @Startup
-@Local({EngineLocator.class, BrokerLocator.class})
+@Local(EngineLocator.class)
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
 @TransactionAttribute(TransactionAttributeType.NOT_SUPPORTED)
 @SuppressWarnings("NullAway.Init") // The container injects the fields before the first call.
-public class Lifecycle implements EngineLocator, BrokerLocator {
+public class Lifecycle implements EngineLocator {
     @Resource(lookup = "java:jboss/datasources/RepriseDS")
     private DataSource dataSource;
 
@@ -123,10 +120,5 @@ public class Lifecycle implements EngineLocator, BrokerLocator {
     @Override
     public BrokerSpi engine() {
         return broker;
-    }
-
-    @Override
-    public Broker broker() {
-        return new BrokerAdapter(broker);
     }
 }

@@ -1,12 +1,8 @@
 package io.reprise.broker.engine.redelivery;
 
 import io.reprise.broker.engine.feature.FeatureHost;
-import io.reprise.broker.model.compat.RedeliveryAdapter;
-import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.spi.EngineLocator;
 import io.reprise.broker.model.spi.RedeliverySpi;
-import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Redelivery;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -29,13 +25,12 @@ import jakarta.interceptor.InvocationContext;
 @Startup
 @DependsOn("Lifecycle")
 @Local({Redelivery.class, RedeliverySpi.class})
-// A bean with two views gets only interface-qualified JNDI names. Bind the unqualified name too, because applications
-// built for earlier versions look it up.
+// A bean with two views gets only interface-qualified JNDI names. Applications look up the unqualified one.
 @EJB(name = Redelivery.JNDI_NAME, beanName = "Redelivery", beanInterface = Redelivery.class)
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
 @TransactionManagement(TransactionManagementType.BEAN)
 @SuppressWarnings("NullAway.Init") // injected by the container
-public class RedeliveryBean extends RedeliveryService implements Redelivery {
+public class RedeliveryBean extends RedeliveryService {
     @EJB
     private EngineLocator lifecycle;
 
@@ -45,11 +40,6 @@ public class RedeliveryBean extends RedeliveryService implements Redelivery {
     @PostConstruct
     void started() {
         start(FeatureHost.of(lifecycle), context.getBusinessObject(RedeliverySpi.class));
-    }
-
-    @Override
-    public Flow bind(Caller caller, BindRequest request) {
-        return new RedeliveryAdapter(host()).bind(caller, request);
     }
 
     @AroundInvoke

@@ -22,11 +22,11 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.LoggedMatches;
 import io.reprise.broker.model.replay.LoggedMessage;
+import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.model.replay.ReplayLogStatus;
 import io.reprise.broker.model.search.MessageSearch;
 import io.reprise.broker.model.search.SearchProgress;
 import io.reprise.broker.model.spi.ReadStart;
-import io.reprise.broker.model.spi.ReplayLogSpi;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ import java.util.function.Function;
  * Lets administrators browse and trim a VPN's replay log; see docs/replay.md. An instance stays valid when the VPN is
  * reopened. Thread-safe.
  */
-record EngineReplayLog(CallScope scope) implements ReplayLogSpi {
+record EngineReplayLog(CallScope scope) implements ReplayLog {
     private static final int MAX_LIMIT = 1_000;
 
     /** A page that came out short may have met erased messages, which must not be skipped one read at a time. */

@@ -8,13 +8,13 @@ import io.reprise.broker.engine.live.Tap;
 import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveStatistics;
+import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.LiveTap;
 import io.reprise.broker.model.live.MirrorRequest;
 import io.reprise.broker.model.live.MirrorSubscription;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.SpecialProperties;
-import io.reprise.broker.model.spi.LiveSpi;
 import io.reprise.broker.model.spi.ReadStart;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  * Applies a caller's access rules to its use of direct messages, retained messages and subscriptions without a queue,
  * and passes the calls to the running VPN. Stateless and thread-safe.
  */
-record CallerLiveSubjects(CallScope scope, ClientCounters client) implements LiveSpi {
+record CallerLiveSubjects(CallScope scope, ClientCounters client) implements LiveSubjects {
 
     @Override
     public LiveSubscription subscribe(LiveRequest request, Runnable onReady) {

@@ -23,7 +23,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.EndpointHealth;
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.EndpointView;
-import io.reprise.broker.model.spi.EndpointsSpi;
+import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.spi.RedeliverySpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
@@ -35,7 +35,7 @@ import java.util.function.Function;
  * A VPN's durable endpoints under a caller's access rules. A client owns what it creates. Each change is one database
  * transaction [LOG.md L6]. Thread-safe.
  */
-record EngineEndpoints(CallScope scope) implements EndpointsSpi {
+record EngineEndpoints(CallScope scope) implements VpnEndpoints {
 
     @Override
     public EndpointView createEndpoint(

@@ -1,11 +1,8 @@
 package io.reprise.broker.engine.routing;
 
 import io.reprise.broker.engine.feature.FeatureHost;
-import io.reprise.broker.model.compat.RoutingAdapter;
 import io.reprise.broker.model.spi.EngineLocator;
 import io.reprise.broker.model.spi.RoutingSpi;
-import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.MessageVpn;
 import io.reprise.broker.model.vpn.Routing;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -28,13 +25,12 @@ import jakarta.interceptor.InvocationContext;
 @Startup
 @DependsOn("Lifecycle")
 @Local({Routing.class, RoutingSpi.class})
-// A bean with two views gets only interface-qualified JNDI names. Bind the unqualified name too, because applications
-// built for earlier versions look it up.
+// A bean with two views gets only interface-qualified JNDI names. Applications look up the unqualified one.
 @EJB(name = Routing.JNDI_NAME, beanName = "Routing", beanInterface = Routing.class)
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
 @TransactionManagement(TransactionManagementType.BEAN)
 @SuppressWarnings("NullAway.Init") // injected by the container
-public class RoutingBean extends RoutingService implements Routing {
+public class RoutingBean extends RoutingService {
     @EJB
     private EngineLocator lifecycle;
 
@@ -44,11 +40,6 @@ public class RoutingBean extends RoutingService implements Routing {
     @PostConstruct
     void started() {
         start(FeatureHost.of(lifecycle), context.getBusinessObject(RoutingSpi.class));
-    }
-
-    @Override
-    public MessageVpn connect(Caller caller) {
-        return new RoutingAdapter(host()).connect(caller);
     }
 
     @AroundInvoke

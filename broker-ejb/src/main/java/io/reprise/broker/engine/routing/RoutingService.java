@@ -31,7 +31,7 @@ public class RoutingService extends Feature<RoutingSpi> implements RoutingSpi {
     }
 
     @Override
-    public VpnSpi open(Caller caller) {
+    public VpnSpi connect(Caller caller) {
         CallScope scope = host().scope(caller);
         VpnEpoch epoch = scope.vpn().epochOrNull();
         // The access rules are unknown during recovery. Every later call checks them again.

@@ -11,7 +11,6 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.CommitOutcome.Unknown;
 import io.reprise.broker.model.publish.PendingOutcome;
-import io.reprise.broker.model.spi.PendingOutcomeSpi;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -96,7 +95,7 @@ record SnapshotWriter(VpnCore core, Executor background) {
     }
 
     /** The combined outcome of several batches, which is stored only if all of them are. */
-    private record CombinedOutcome(List<PendingOutcome> batches) implements PendingOutcomeSpi {
+    private record CombinedOutcome(List<PendingOutcome> batches) implements PendingOutcome {
         @Override
         public CommitOutcome await() {
             int stored = 0;

@@ -94,7 +94,7 @@ public final class TemporaryEndpoints implements BackgroundTask {
      * Creates a temporary endpoint, or joins an existing shared one.
      *
      * @param username the owner; empty if no access rules apply
-     * @throws BrokerException see {@link io.reprise.broker.model.vpn.MessageVpn#createTemporary}
+     * @throws BrokerException see {@link io.reprise.broker.model.vpn.Routing#createTemporary}
      */
     TemporaryEndpoint create(TemporaryRequest request, String username) {
         if (request instanceof TemporaryRequest.Topic) {

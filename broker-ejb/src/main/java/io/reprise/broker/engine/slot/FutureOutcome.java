@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.slot;
 
 import io.reprise.broker.model.publish.CommitOutcome;
-import io.reprise.broker.model.spi.PendingOutcomeSpi;
+import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.work.Uninterruptibly;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** An outcome that {@link SlotLeases} completes. Only {@link #await} has a time limit. Thread-safe. */
-record FutureOutcome(CompletableFuture<CommitOutcome> future, long timeoutMillis) implements PendingOutcomeSpi {
+record FutureOutcome(CompletableFuture<CommitOutcome> future, long timeoutMillis) implements PendingOutcome {
     @Override
     public CommitOutcome await() {
         return Uninterruptibly.awaitDone(future, TimeUnit.MILLISECONDS.toNanos(timeoutMillis))

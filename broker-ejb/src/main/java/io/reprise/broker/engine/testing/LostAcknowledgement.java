@@ -8,7 +8,6 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
-import io.reprise.broker.model.spi.PendingOutcomeSpi;
 import io.reprise.broker.model.spi.RedeliverySpi;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.concurrent.Executor;
@@ -28,7 +27,7 @@ final class LostAcknowledgement {
     /** Returns the same outcome, but reports it only after the return. A consumer that closes could otherwise return the message first. */
     PendingOutcome after(PendingOutcome commit) {
         commit.whenDecided(Runnable::run, this::after);
-        return new PendingOutcomeSpi() {
+        return new PendingOutcome() {
             @Override
             public CommitOutcome await() {
                 return after(commit.await());

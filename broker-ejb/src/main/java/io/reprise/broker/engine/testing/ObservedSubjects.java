@@ -9,14 +9,13 @@ import io.reprise.broker.model.live.LiveTap;
 import io.reprise.broker.model.live.MirrorRequest;
 import io.reprise.broker.model.live.MirrorSubscription;
 import io.reprise.broker.model.message.Message;
-import io.reprise.broker.model.spi.LiveSpi;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Adds direct messages to the journal, because most of them are in no commit. */
 record ObservedSubjects(LiveSubjects subjects, UnaryOperator<Message> shiftDeliveryTime, Journal journal)
-        implements LiveSpi {
+        implements LiveSubjects {
 
     @Override
     public void publish(Message direct) {

@@ -417,12 +417,12 @@ public final class EngineBroker implements BrokerSpi {
 
     @Override
     public VpnSpi vpn(String name) {
-        return features.instance(RoutingSpi.class).open(Caller.management(name));
+        return features.instance(RoutingSpi.class).connect(Caller.management(name));
     }
 
     @Override
     public VpnSpi vpn(String name, ClientIdentity client) {
-        return features.instance(RoutingSpi.class).open(Caller.client(name, client));
+        return features.instance(RoutingSpi.class).connect(Caller.client(name, client));
     }
 
     @Override

@@ -88,7 +88,7 @@ final class TakeoverWarmUp {
                         NAME,
                         EndpointSettings.clientCreated(EndpointKind.QUEUE),
                         List.of(TopicFilter.of(NAME)));
-        VpnSpi vpn = routing.open(caller);
+        VpnSpi vpn = routing.connect(caller);
         Message message = Message.to(TopicName.of(NAME)).text(NAME).build();
         vpn.commit(WorkUnit.publishing(message)).orThrow();
         try (ConsumerFlow flow =

@@ -19,6 +19,7 @@ import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.ClusterLock;
 import io.reprise.broker.model.spi.LockSpi;
 import io.reprise.broker.model.spi.QueueChange;
 import io.reprise.broker.model.spi.VpnSpi;
@@ -156,7 +157,7 @@ class SimilarNamesTest {
                     .broker()
                     .coordination()
                     .orElseThrow()
-                    .tryLock(Broker.DEFAULT_VPN, "session", "", () -> {})
+                    .tryLock(Broker.DEFAULT_VPN, "session", "", ClusterLock.Holder.NONE)
                     .orElseThrow();
 
             Acl.assertDenied(() -> lock.change(new QueueChange.Create(

@@ -407,6 +407,11 @@ final class LiveEngineFixture implements LiveStore {
         });
         return new PendingOutcome() {
             @Override
+            public void whenDecided(Executor executor, Consumer<CommitOutcome> listener) {
+                whenSettled(executor, listener);
+            }
+
+            @Override
             public CommitOutcome await() {
                 throw new IllegalStateException("nobody waits for what is written behind");
             }
@@ -434,6 +439,11 @@ final class LiveEngineFixture implements LiveStore {
 
     private PendingOutcome outcome(CommitOutcome outcome) {
         return new PendingOutcome() {
+            @Override
+            public void whenDecided(Executor executor, Consumer<CommitOutcome> listener) {
+                whenSettled(executor, listener);
+            }
+
             @Override
             public CommitOutcome await() {
                 return outcome;

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.engine.fixture.ReceiverFixture;
 import io.reprise.broker.engine.fixture.RecordingHandler;
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.AlarmCode;
@@ -17,6 +16,7 @@ import io.reprise.broker.model.spi.consumer.ConnectionEnd;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.spi.consumer.NetworkReceiver;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
+import io.reprise.broker.model.spi.consumer.Outcome;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.vpn.Broker;
 import java.time.Duration;

@@ -20,7 +20,7 @@ class LinkedTransactedSendTest {
     @Test
     void aSendToAMissingQueueFailsInsteadOfTheCommit() {
         try (InMemoryBroker broker = InMemoryBroker.start()) {
-            VpnSpi vpn = broker.broker().routing().open(Caller.management(Broker.DEFAULT_VPN));
+            VpnSpi vpn = broker.broker().routing().connect(Caller.management(Broker.DEFAULT_VPN));
             Message reply = TestVpn.message("#P2P/QUE/#TEMP/gone", "reply");
             assertThatThrownBy(() -> vpn.requireSend(reply, 0)).hasMessageContaining("does not exist");
             assertThat(vpn.commit(WorkUnit.publishing(reply).transacted())).isInstanceOf(CommitOutcome.Stored.class);

@@ -1,9 +1,9 @@
 package io.reprise.broker.engine.simulation;
 
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.ActionOutcome;
 import io.reprise.broker.model.management.MessageAction;
+import io.reprise.broker.model.spi.consumer.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.engine.store.InMemorySlots;
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.definition.Definitions;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.Outcome;
 import io.reprise.broker.model.vpn.Broker;
 import java.util.ArrayList;
 import java.util.List;

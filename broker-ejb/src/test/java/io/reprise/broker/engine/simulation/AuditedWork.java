@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.simulation;
 
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.Outcome;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.simulation;
 
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.spi.consumer.Outcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

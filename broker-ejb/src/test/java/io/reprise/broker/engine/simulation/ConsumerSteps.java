@@ -1,7 +1,6 @@
 package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.engine.fixture.TestClient;
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.StoredMessage;
@@ -10,6 +9,7 @@ import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.consumer.Outcome;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.simulation;
 
-import io.reprise.broker.model.consumer.Outcome;
+import io.reprise.broker.model.spi.consumer.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

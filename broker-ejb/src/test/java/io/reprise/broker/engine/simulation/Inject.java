@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.engine.fixture.InMemoryCluster;
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.spi.consumer.Outcome;
 import java.util.List;
 import java.util.Set;
 

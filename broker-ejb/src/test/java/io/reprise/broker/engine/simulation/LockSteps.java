@@ -4,6 +4,7 @@ import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.model.delivery.DurableSubscription;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.spi.ClusterLock;
 import io.reprise.broker.model.spi.LockSpi;
 import io.reprise.broker.model.spi.QueueChange;
 import io.reprise.broker.model.topic.TopicFilter;
@@ -55,7 +56,7 @@ final class LockSteps {
                     .broker(node)
                     .coordination()
                     .orElseThrow()
-                    .tryLock(Broker.DEFAULT_VPN, "jms/client", "", () -> notified.set(true));
+                    .tryLock(Broker.DEFAULT_VPN, "jms/client", "", ClusterLock.Holder.onLoss(() -> notified.set(true)));
             Violation.check(lock.isPresent() == free, "client id", "%s got %s, although free=%s", this, lock, free);
             lock.ifPresent(granted -> world.locks.put(slot, new Held(node, granted, notified)));
         }

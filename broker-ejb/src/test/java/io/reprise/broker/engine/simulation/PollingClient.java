@@ -2,12 +2,12 @@ package io.reprise.broker.engine.simulation;
 
 import static io.reprise.broker.engine.fixture.Consumers.receiveNow;
 
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.Outcome;
 
 /** Receives from a {@link ConsumerSession} without waiting. */
 final class PollingClient extends Client {

@@ -1,10 +1,10 @@
 package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.engine.fixture.QuietHandler;
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
+import io.reprise.broker.model.spi.consumer.Outcome;
 import java.util.Queue;
 
 /** A client to which a {@link CreditReceiver} pushes messages. */

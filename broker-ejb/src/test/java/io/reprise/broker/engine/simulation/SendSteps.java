@@ -1,10 +1,10 @@
 package io.reprise.broker.engine.simulation;
 
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.Outcome;
 import java.util.List;
 import java.util.Set;
 

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.documentation.CampaignPage;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.consumer.Outcome;
 import io.reprise.broker.model.testing.Samples;
 import io.reprise.broker.model.testing.Seeds;
 import java.util.ArrayList;

@@ -134,7 +134,7 @@ public final class TestVpn implements TestClient, AutoCloseable {
         supervisor.openNow();
         knownEpoch = rows.epoch();
         administration = new EngineAdministration(supervisor, TestVpn::notServed, features);
-        vpn = routing().open(MANAGEMENT);
+        vpn = routing().connect(MANAGEMENT);
     }
 
     private VpnSupervisor supervisor(String name) {

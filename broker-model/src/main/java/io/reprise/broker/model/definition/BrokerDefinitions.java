@@ -26,7 +26,5 @@ public interface BrokerDefinitions {
     ImportPlan importDocument(DefinitionsDocument document, ImportOptions options);
 
     /** Counts what deleting a VPN would destroy, apart from its endpoints and replay log, which must be deleted first. */
-    default List<DataLoss> lossesOfDeletion(String vpnName) {
-        throw new UnsupportedOperationException("lossesOfDeletion");
-    }
+    List<DataLoss> lossesOfDeletion(String vpnName);
 }

@@ -1,5 +1,7 @@
 package io.reprise.broker.model.delivery;
 
+import java.util.Optional;
+
 /** One delivery of a message, which the consumer must settle. Immutable; only the engine creates it. */
 public interface Delivery extends StoredMessage {
 
@@ -29,5 +31,10 @@ public interface Delivery extends StoredMessage {
      */
     default Delivery withoutContent() {
         return this;
+    }
+
+    @Override
+    default Optional<DeadLetter> deadLetter() {
+        return Optional.empty();
     }
 }

@@ -25,9 +25,7 @@ public interface StoredMessage {
     int deliveryCount();
 
     /** Returns the dead-letter details; empty unless the message is on a dead message queue. */
-    default Optional<DeadLetter> deadLetter() {
-        return Optional.empty();
-    }
+    Optional<DeadLetter> deadLetter();
 
     /** Returns {@code JMSRedelivered}, which is true only if an earlier attempt is recorded on disk. */
     default boolean redelivered() {

@@ -21,20 +21,4 @@ public record RedeliveryOverride(
     /** Overrides nothing. */
     public static final RedeliveryOverride NONE = new RedeliveryOverride(
             Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
-
-    /**
-     * Returns the values that apply to a consumer of an endpoint with these settings.
-     *
-     * @deprecated See {@link RedeliveryPolicy}.
-     */
-    @Deprecated
-    public RedeliveryPolicy over(EndpointSettings settings) {
-        return new RedeliveryPolicy(
-                maxRedelivery.orElse(settings.maxRedelivery()),
-                delayEnabled.orElse(settings.redeliveryDelayEnabled()),
-                initialIntervalMillis.orElse(
-                        settings.redeliveryDelayInitialInterval().toMillis()),
-                maxIntervalMillis.orElse(settings.redeliveryDelayMaxInterval().toMillis()),
-                multiplierPercent.orElse(settings.redeliveryDelayMultiplierPercent()));
-    }
 }

@@ -26,14 +26,10 @@ public interface LiveSubjects {
      *
      * @throws io.reprise.broker.model.error.BrokerException {@code ACCESS_DENIED} or {@code VPN_DOWN}; nothing has changed
      */
-    default MirrorSubscription mirror(MirrorRequest request, Runnable ready) {
-        throw new UnsupportedOperationException("This implementation has no mirrors");
-    }
+    MirrorSubscription mirror(MirrorRequest request, Runnable ready);
 
     /** Opens an at-most-once subscription without filters. {@code ready} is called as for {@link #subscribe}. */
-    default LiveTap openTap(String clientName, Runnable ready) {
-        throw new UnsupportedOperationException("This implementation has no taps");
-    }
+    LiveTap openTap(String clientName, Runnable ready);
 
     /**
      * Publishes a direct message to live subscribers. A retained message becomes its subject's snapshot. The message is

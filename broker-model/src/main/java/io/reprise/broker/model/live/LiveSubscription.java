@@ -17,7 +17,5 @@ public interface LiveSubscription extends SubscriptionLifecycle {
      * Returns a position for {@link LiveStart.AfterMessage} that advances while only other subjects get messages. Ask after {@link #poll}
      * has returned null, and use it if it is later than that of the last event. The subscriber is signalled when it changes.
      */
-    default OptionalLong idlePosition() {
-        return OptionalLong.empty();
-    }
+    OptionalLong idlePosition();
 }

@@ -38,9 +38,7 @@ public interface EndpointAdministration {
 
     /** Deletes an endpoint without checking its version. */
     @Forwarded(CHANGE)
-    default void deleteEndpoint(EndpointKind kind, String name) {
-        deleteEndpoint(kind, name, -1);
-    }
+    void deleteEndpoint(EndpointKind kind, String name);
 
     /**
      * Deletes an endpoint and its messages; its flows end.
@@ -69,7 +67,7 @@ public interface EndpointAdministration {
      * @throws io.reprise.broker.model.error.BrokerException {@code ACCESS_DENIED}
      */
     @Forwarded(QUERY)
-    default void requireSubscribe(TopicFilter filter) {}
+    void requireSubscribe(TopicFilter filter);
 
     /** Removes every message that is not in flight, and returns the number removed. */
     @Forwarded(CHANGE)
@@ -85,7 +83,5 @@ public interface EndpointAdministration {
      * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}
      */
     @Forwarded(QUERY)
-    default EndpointHealth endpointHealth(EndpointKind kind, String name) {
-        throw new UnsupportedOperationException("endpointHealth");
-    }
+    EndpointHealth endpointHealth(EndpointKind kind, String name);
 }

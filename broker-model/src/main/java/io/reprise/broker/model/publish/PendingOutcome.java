@@ -35,7 +35,5 @@ public interface PendingOutcome {
     void whenSettled(Executor executor, Consumer<CommitOutcome> listener);
 
     /** Like {@link #whenSettled} without the time limit, for cleanup that needs the final outcome. */
-    default void whenDecided(Executor executor, Consumer<CommitOutcome> listener) {
-        whenSettled(executor, listener);
-    }
+    void whenDecided(Executor executor, Consumer<CommitOutcome> listener);
 }

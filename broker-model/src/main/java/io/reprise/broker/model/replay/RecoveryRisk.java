@@ -1,11 +1,6 @@
 package io.reprise.broker.model.replay;
 
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Something outside the broker's control that can make a recovery's result wrong. It does not change the recovery's state.
@@ -38,21 +33,5 @@ public record RecoveryRisk(Kind kind, String subject, String text) {
         public String text() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
-    }
-
-    /**
-     * Joins two lists. It keeps the first risk for each kind and subject, and {@link #MAX_PER_KIND} of each kind.
-     *
-     * @deprecated It drops the other risks without counting them.
-     */
-    @Deprecated
-    public static List<RecoveryRisk> merge(List<RecoveryRisk> first, List<RecoveryRisk> second) {
-        Map<Kind, Map<String, RecoveryRisk>> byKind = new TreeMap<>();
-        Stream.concat(first.stream(), second.stream())
-                .forEach(risk -> byKind.computeIfAbsent(risk.kind(), kind -> new LinkedHashMap<>())
-                        .putIfAbsent(risk.subject(), risk));
-        return byKind.values().stream()
-                .flatMap(risks -> risks.values().stream().limit(MAX_PER_KIND))
-                .toList();
     }
 }

@@ -48,9 +48,7 @@ public interface ReplayLog {
 
     /** Counts the messages received at or after {@code from} and before {@code to}, without reading the database. */
     @Forwarded(QUERY)
-    default long count(Instant from, Instant to) {
-        throw new UnsupportedOperationException("count");
-    }
+    long count(Instant from, Instant to);
 
     /**
      * Returns the next matching messages. It reads the content of each one that it examines.
@@ -58,9 +56,7 @@ public interface ReplayLog {
      * @param descending whether to search as {@link #before} lists, rather than as {@link #after} does
      */
     @Forwarded(QUERY)
-    default LoggedMatches search(MessageSearch search, boolean descending) {
-        throw new UnsupportedOperationException("search");
-    }
+    LoggedMatches search(MessageSearch search, boolean descending);
 
     /** Returns a message with its properties and body; empty if it is not in the log. */
     @Forwarded(QUERY)
@@ -68,9 +64,7 @@ public interface ReplayLog {
 
     /** Returns whether a logged message was cancelled or replaced by its schedule key, so that replays and exports skip it. */
     @Forwarded(QUERY)
-    default boolean isWithdrawn(long msgId) {
-        throw new UnsupportedOperationException("isWithdrawn");
-    }
+    boolean isWithdrawn(long msgId);
 
     /** Removes the messages accepted strictly before a time, and returns the number removed. */
     @Forwarded(CHANGE)
@@ -86,13 +80,9 @@ public interface ReplayLog {
 
     /** Counts the messages that {@link #trimBefore} would remove. */
     @Forwarded(QUERY)
-    default long countBefore(ReplicationGroupMsgId id) {
-        throw new UnsupportedOperationException("countBefore");
-    }
+    long countBefore(ReplicationGroupMsgId id);
 
     /** Names the {@link RestorePoint}s that are covered, and would not stay so without the messages up to this id. The oldest comes first. */
     @Forwarded(QUERY)
-    default List<String> restorePointsNeeding(long throughMsgId) {
-        throw new UnsupportedOperationException("restorePointsNeeding");
-    }
+    List<String> restorePointsNeeding(long throughMsgId);
 }

@@ -35,9 +35,7 @@ public interface RestorePoints {
      *     node does not answer, or the applications have no endpoint
      */
     @Forwarded(QUERY)
-    default RestorePointPreview preview(List<String> applications, EndpointNames others) {
-        throw new UnsupportedOperationException("preview");
-    }
+    RestorePointPreview preview(List<String> applications, EndpointNames others);
 
     /** Returns all points, oldest first. */
     @Forwarded(QUERY)

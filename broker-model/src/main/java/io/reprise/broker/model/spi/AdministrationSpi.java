@@ -3,29 +3,11 @@ package io.reprise.broker.model.spi;
 import static io.reprise.broker.model.forwarding.Forwarded.Kind.CHANGE;
 import static io.reprise.broker.model.forwarding.Forwarded.Kind.HANDLE;
 import static io.reprise.broker.model.forwarding.Forwarded.Kind.QUERY;
-import static io.reprise.broker.model.forwarding.Forwarded.Kind.STATUS;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.forwarding.Forwarded;
 import io.reprise.broker.model.forwarding.SinceLevel;
-import io.reprise.broker.model.history.MessageHistoryPage;
-import io.reprise.broker.model.history.MessageHistoryQuery;
-import io.reprise.broker.model.live.SnapshotView;
-import io.reprise.broker.model.management.ClientView;
-import io.reprise.broker.model.management.EndpointMessages;
-import io.reprise.broker.model.management.FlowView;
-import io.reprise.broker.model.management.LogDamage;
-import io.reprise.broker.model.management.ReplayLogAdministration;
-import io.reprise.broker.model.management.RouteView;
-import io.reprise.broker.model.management.Transactions;
 import io.reprise.broker.model.management.VpnAdministration;
-import io.reprise.broker.model.management.VpnEndpoints;
-import io.reprise.broker.model.management.VpnSettings;
-import io.reprise.broker.model.management.VpnStatistics;
-import io.reprise.broker.model.management.VpnTraffic;
-import io.reprise.broker.model.management.VpnView;
-import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.model.session.SessionRecords;
 import io.reprise.broker.model.spi.declaration.Declarations;
 import io.reprise.broker.model.spi.declaration.Deviation;
@@ -34,26 +16,13 @@ import io.reprise.broker.model.spi.management.EffectiveSetting;
 import io.reprise.broker.model.spi.management.Retention;
 import io.reprise.broker.model.spi.management.TrafficSample;
 import io.reprise.broker.model.spi.transfer.Transfers;
-import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
-/** Administers a VPN. Thread-safe. For contracts, see {@link VpnAdministration}. */
-public interface AdministrationSpi extends VpnEndpoints, ReplayLogAdministration {
-    @Forwarded(HANDLE)
-    EndpointMessages messages(EndpointKind kind, String name);
-
-    @Forwarded(STATUS)
-    VpnView vpn();
-
-    @Forwarded(CHANGE)
-    VpnView changeVpn(VpnSettings settings, long expectedVersion);
-
-    @Forwarded(CHANGE)
-    LogDamage repairLog(boolean dryRun);
+/** Adds the operations that only the broker's own modules call to a VPN's administration. Thread-safe. */
+public interface AdministrationSpi extends VpnAdministration {
 
     /**
      * Applies an application server's declarations. Endpoints and diverts that were created from a declaration follow it, except
@@ -96,19 +65,10 @@ public interface AdministrationSpi extends VpnEndpoints, ReplayLogAdministration
     @Forwarded(CHANGE)
     void confirmSettings(EndpointKind kind, String name, Set<String> attributes);
 
-    @Forwarded(HANDLE)
-    VpnObjects objects();
-
-    @Forwarded(HANDLE)
-    Transactions transactions();
-
     /** Carries {@link RoutingSpi#transfers} over a link, under the name that released nodes know. */
     @SinceLevel(2)
     @Forwarded(HANDLE)
     Transfers transfers();
-
-    @Forwarded(HANDLE)
-    VpnTraffic traffic();
 
     /** Returns up to an hour of samples, oldest first. The last one is current. */
     @Forwarded(QUERY)
@@ -117,9 +77,19 @@ public interface AdministrationSpi extends VpnEndpoints, ReplayLogAdministration
     @Forwarded(QUERY)
     List<TrafficSample> recentEndpointTraffic(EndpointKind kind, String name);
 
+    /**
+     * Returns the stored state of the MQTT sessions. Each recovery of the VPN creates a new instance.
+     *
+     * @throws io.reprise.broker.model.error.BrokerException if the VPN is not served here
+     */
     @Forwarded(HANDLE)
     SessionRecords sessionRecords();
 
+    /**
+     * Returns whether a queue still has the given message to deliver. Waits for the commit in progress.
+     *
+     * @param replay as {@link io.reprise.broker.model.delivery.Delivery#replay}
+     */
     @Forwarded(QUERY)
     boolean isQueued(String queueName, long msgId, int replay);
 
@@ -131,33 +101,6 @@ public interface AdministrationSpi extends VpnEndpoints, ReplayLogAdministration
     @SinceLevel(value = 3, negotiated = true)
     @Forwarded(QUERY)
     int endpointCountOfSimilarOwners(List<String> names);
-
-    @Forwarded(QUERY)
-    List<SnapshotView> snapshots(String afterSubject, int limit);
-
-    @Forwarded(QUERY)
-    Optional<SnapshotView> snapshot(String subject);
-
-    @Forwarded(QUERY)
-    List<FlowView> flows(EndpointKind kind, String name);
-
-    @Forwarded(STATUS)
-    List<ClientView> clients();
-
-    @Forwarded(QUERY)
-    ClientView client(String name);
-
-    @Forwarded(STATUS)
-    Map<ErrorCode, Long> rejections();
-
-    @Forwarded(STATUS)
-    VpnStatistics statistics();
-
-    @Forwarded(QUERY)
-    MessageHistoryPage messageHistory(MessageHistoryQuery query);
-
-    @Forwarded(QUERY)
-    List<RouteView> testRoute(TopicName topic);
 
     @SinceLevel(2)
     @Forwarded(QUERY)

@@ -1,48 +1,47 @@
 package io.reprise.broker.model.spi;
 
 import io.reprise.broker.model.access.ClientIdentity;
-import io.reprise.broker.model.definition.BrokerDefinitions;
-import io.reprise.broker.model.management.VpnSettings;
-import io.reprise.broker.model.management.VpnView;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.HealthCheck;
-import io.reprise.broker.model.vpn.VpnName;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The broker of this server. Thread-safe. For the methods' contracts, see {@link Broker}. */
-public interface BrokerSpi extends Singletons {
+/** The broker of this server, with the operations that only its own modules call. Thread-safe. */
+public interface BrokerSpi extends Broker, Singletons {
+    @Override
     VpnSpi vpn(String name);
 
+    @Override
     VpnSpi vpn(String name, ClientIdentity client);
 
-    void requireStarted(String vpnName);
+    @Override
+    RoutingSpi routing();
+
+    @Override
+    RedeliverySpi redelivery();
 
     /** Throws {@code VPN_STARTING} until this node has applied or rejected its definitions file. Part of {@link #requireStarted}. */
     void requireDefinitions();
 
-    List<String> vpnNames();
-
+    /**
+     * Like {@link #vpnNames}, but includes a VPN that another node of the cluster has only just created. May block for the database.
+     *
+     * @throws io.reprise.broker.model.error.BrokerException if the database is needed and unavailable
+     */
     List<String> storedVpnNames();
 
+    @Override
     AdministrationSpi administration(String vpnName);
 
-    VpnView createVpn(VpnName name, VpnSettings settings);
-
-    void deleteVpn(String name, long expectedVersion);
-
-    BrokerDefinitions definitions();
-
+    @Override
     ClusterSpi cluster();
 
+    /** Returns the coordination between the nodes of a cluster; empty on a single server. */
     Optional<CoordinationSpi> coordination();
 
-    List<HealthCheck> health();
-
+    /** Reports the health of the adapter or another component, replacing any earlier check of the same name. */
     void reportHealth(HealthCheck check);
 
     /**
@@ -58,7 +57,9 @@ public interface BrokerSpi extends Singletons {
      */
     <T> T shared(Class<T> type, Supplier<T> maker);
 
-    void writeMetrics(OutputStream out) throws IOException;
-
+    /**
+     * Stops the broker. It stops delivering messages, waits up to {@code drain} for settlements in progress, and then
+     * stops the commit threads and closes the connections. The last adapter to stop calls it [LOG.md L29]. Idempotent.
+     */
     void close(Duration drain);
 }

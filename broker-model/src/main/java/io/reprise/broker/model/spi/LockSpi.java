@@ -1,7 +1,5 @@
 package io.reprise.broker.model.spi;
 
-import io.reprise.broker.model.vpn.ClusterLock;
-
 /** A cluster lock whose holder can change queues and durable subscriptions. A change is rejected if its node has lost the lock meanwhile. */
 public interface LockSpi extends ClusterLock {
     /**

@@ -1,15 +1,12 @@
 package io.reprise.broker.model.spi;
 
 import io.reprise.broker.model.live.LiveSubscription;
-import java.util.OptionalLong;
 
 /**
  * A subscription that can tell which retained direct messages it has delivered. They have no message id, so a <em>mark</em> completes the
  * position. A cluster link does not carry marks. Use it through {@link StreamPosition}, on the polling thread.
  */
 public interface MarkedSubscription extends LiveSubscription {
-    @Override
-    OptionalLong idlePosition();
 
     /** Returns the mark that belongs to a position of the last event, or 0 if the message id says everything. */
     int markAt(long msgId);

@@ -36,7 +36,7 @@ public final class QueuedPublisher implements Publisher {
     private long queuedBytes;
 
     private record Request(long sizeBytes, Supplier<PendingOutcome> action, CompletableFuture<PendingOutcome> started)
-            implements PendingOutcomeSpi {
+            implements PendingOutcome {
         @Override
         public CommitOutcome await() {
             return started.join().await();
@@ -64,12 +64,7 @@ public final class QueuedPublisher implements Publisher {
     }
 
     public QueuedPublisher(VpnSpi vpn, Executor executor) {
-        this(vpn::submit, message -> vpn.live().publish(message), executor);
-    }
-
-    public QueuedPublisher(
-            Function<WorkUnit, PendingOutcome> submit, Consumer<Message> publishDirect, Executor executor) {
-        this(submit, unit -> null, unit -> () -> {}, publishDirect, executor);
+        this(vpn::submit, unit -> null, unit -> () -> {}, message -> vpn.live().publish(message), executor);
     }
 
     private QueuedPublisher(

@@ -2,7 +2,6 @@ package io.reprise.broker.model.spi;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
-import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
@@ -17,13 +16,14 @@ import java.util.function.Predicate;
 import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
 
-/** A caller's thread-safe connection to a VPN. For the methods' contracts, see {@link MessageVpn}. */
-public interface VpnSpi extends DeliverySettler {
-    String name();
+/**
+ * Adds settlement, XA and the protocols' checks to a caller's connection to a VPN. Thread-safe. Each VPN is a separate XA resource
+ * manager, so a branch belongs to one VPN [LOG.md L26].
+ */
+public interface VpnSpi extends MessageVpn, DeliverySettler {
 
+    @Override
     VpnSpi named(String clientName);
-
-    CommitOutcome commit(WorkUnit unit);
 
     /** Like {@link #submit}, but never blocks. Returns null, without any effect, if submitting the unit could block. */
     @Nullable
@@ -37,20 +37,46 @@ public interface VpnSpi extends DeliverySettler {
      */
     Runnable expect(WorkUnit unit);
 
+    /**
+     * Prepares the unit as an XA branch. It checks quotas and reserves space durably, so that the commit of a prepared
+     * branch always succeeds [LOG.md L26].
+     *
+     * @return stored if the branch is prepared; rejected if it definitely failed and left no trace; or unknown
+     */
     CommitOutcome prepare(Xid xid, WorkUnit unit);
 
     /** Like {@link #prepare}, but does not wait for the log entry. Await the outcome before completing the branch. */
     PendingOutcome submitPrepare(Xid xid, WorkUnit unit);
 
+    /**
+     * Commits a prepared branch.
+     *
+     * @return stored; rejected with {@code XA_UNKNOWN_BRANCH} if the branch does not exist or was already completed; or
+     *     unknown
+     */
     CommitOutcome commitPrepared(Xid xid);
 
     /** Like {@link #commitPrepared}, but does not wait for the log entry. */
     PendingOutcome submitCommitPrepared(Xid xid);
 
+    /**
+     * Rolls back a prepared branch. Its messages are discarded, and its deliveries are requeued and counted as
+     * attempts. The outcomes are those of {@link #commitPrepared}.
+     */
     CommitOutcome rollbackPrepared(Xid xid);
 
+    /**
+     * Discards a heuristic outcome. Until then, commit and rollback are rejected with {@code XA_HEURISTIC_COMMIT} or
+     * {@code XA_HEURISTIC_ROLLBACK}.
+     *
+     * @return stored; rejected with {@code XA_UNKNOWN_BRANCH} if the branch has no such outcome; unknown
+     */
     CommitOutcome forgetHeuristic(Xid xid);
 
+    /**
+     * Returns the branches that are in doubt or have a heuristic outcome, including those from before a restart. Throws at once
+     * during an outage.
+     */
     List<Xid> preparedBranches();
 
     /**
@@ -74,6 +100,13 @@ public interface VpnSpi extends DeliverySettler {
     /** Throws at once if the VPN is unavailable, where other calls would wait for {@code publishTimeout}. A failover does not throw. */
     void requireAvailable();
 
+    /**
+     * Checks that this client may publish a message. {@link #commit} and similar methods check this themselves, so call
+     * it only for a message that will be committed in another client's unit.
+     *
+     * @return the message attributed to this client, which the other unit must publish
+     * @throws io.reprise.broker.model.error.BrokerException {@code ACCESS_DENIED}
+     */
     Message requirePublish(Message message);
 
     /**
@@ -83,13 +116,25 @@ public interface VpnSpi extends DeliverySettler {
      */
     Message requireSend(Message message, long replayedMsgId);
 
+    /**
+     * Checks that this client has a permission on an endpoint. The endpoint's owner, and clients that override
+     * permissions, have all of them.
+     *
+     * @throws io.reprise.broker.model.error.BrokerException {@code NOT_FOUND}, {@code ACCESS_DENIED}
+     */
     void requirePermission(EndpointKind kind, String endpointName, Permission wanted);
 
+    /**
+     * Compiles a message selector [JMS 3.1 §3.8], for consumers that do not receive through a flow.
+     *
+     * @param selector empty for all messages
+     * @return a thread-safe predicate
+     * @throws io.reprise.broker.model.error.BrokerException {@code INVALID_SELECTOR}
+     */
     Predicate<Message> selector(String selector);
 
+    /** Opens the consumer side of a network connection. The executor runs its handlers, and may be blocked by database reads. */
     NetworkReceivers openRemoteConnection(Executor executor);
-
-    LiveSubjects live();
 
     /**
      * Waits briefly until a live subscriber can poll the non-persistent messages that were sent before a receive began.

@@ -1,8 +1,6 @@
 package io.reprise.broker.model.vpn;
 
-import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Browse;
-import io.reprise.broker.model.delivery.Flow;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointMessages;
 
@@ -12,9 +10,6 @@ import io.reprise.broker.model.management.EndpointMessages;
  */
 public interface Redelivery {
     String JNDI_NAME = "java:global/broker-ear/broker-ejb/Redelivery";
-
-    /** Binds a consumer with the endpoint's redelivery policy and the request's overrides. The flow stays usable after the EJB stops. */
-    Flow bind(Caller caller, BindRequest request);
 
     /** Reads an endpoint's messages without consuming them. An empty selector matches all messages. */
     Browse browse(Caller caller, EndpointKind kind, String endpointName, String selector);

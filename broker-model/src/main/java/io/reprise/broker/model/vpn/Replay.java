@@ -22,12 +22,17 @@ import java.util.Optional;
 
 /**
  * The singleton for the replay log and replays. Thread-safe. Changes block until they are durable and take no part in the caller's
- * transaction. {@link io.reprise.broker.model.replay.Replays} lists the errors of each operation.
+ * transaction. A refused call changes nothing, and throws {@link io.reprise.broker.model.error.BrokerException}: {@code NOT_FOUND} if
+ * the endpoint does not exist.
  */
 public interface Replay {
     String JNDI_NAME = "java:global/broker-ear/broker-ejb/Replay";
 
-    /** Starts a replay, replacing a running one. A client needs an exclusive endpoint and the permission to consume from it. */
+    /**
+     * Starts a replay, replacing a running one. A client needs an exclusive endpoint and the permission to consume from it. Refused with
+     * {@code REPLAY_DISABLED} if there is no replay log with egress enabled, {@code REPLAY_START_TIME_NOT_AVAILABLE}, {@code
+     * REPLAY_START_MESSAGE_UNAVAILABLE}, {@code INVALID_SELECTOR} or {@code INVALID_PARAMETER}.
+     */
     @Forwarded(CHANGE)
     ReplayRange start(Caller caller, EndpointKind kind, String endpointName, ReplayRequest request);
 
@@ -40,11 +45,11 @@ public interface Replay {
     @Forwarded(QUERY)
     boolean wasStarted(Caller caller, EndpointKind kind, String endpointName, String replayId);
 
-    /** Counts the messages that {@link #start} would replay, under the same rules. */
+    /** Counts the messages that {@link #start} would replay, under the same rules. It reads the metadata of every commit in the range. */
     @Forwarded(QUERY)
     ReplayPreview preview(Caller caller, EndpointKind kind, String endpointName, ReplayRequest request);
 
-    /** Cancels the running replay and restores the previous backlog. Needs an administrator. */
+    /** Cancels the running replay and restores the previous backlog, or throws {@code REPLAY_NOT_RUNNING}. Needs an administrator. */
     @Forwarded(CHANGE)
     void cancel(Caller caller, EndpointKind kind, String endpointName);
 
@@ -52,11 +57,11 @@ public interface Replay {
     @Forwarded(QUERY)
     ReplayStatus status(Caller caller, EndpointKind kind, String endpointName);
 
-    /** Counts the VPN's endpoints by replay state. Needs an administrator. */
+    /** Counts the VPN's endpoints by replay state, except those never replayed. Empty while the VPN is not served. Needs an administrator. */
     @Forwarded(STATUS)
     Map<ReplayState, Integer> counts(Caller caller);
 
-    /** Appends one logged message to an endpoint and returns its new id. Needs an administrator. */
+    /** Appends one logged message to an endpoint and returns its new id, or throws {@code REPLAY_START_MESSAGE_UNAVAILABLE}. Needs an administrator. */
     @Forwarded(CHANGE)
     ReplicationGroupMsgId copy(Caller caller, ReplicationGroupMsgId id, EndpointKind kind, String endpointName);
 
@@ -66,19 +71,13 @@ public interface Replay {
 
     /** Returns the restore points and the pauses of delivery. Needs an administrator. */
     @Forwarded(HANDLE)
-    default RestorePoints restorePoints(Caller caller) {
-        throw new UnsupportedOperationException("restorePoints");
-    }
+    RestorePoints restorePoints(Caller caller);
 
     /** Returns the recoveries of applications' databases. Needs an administrator. */
     @Forwarded(HANDLE)
-    default Recoveries recoveries(Caller caller) {
-        throw new UnsupportedOperationException("recoveries");
-    }
+    Recoveries recoveries(Caller caller);
 
     /** Returns the jobs that erase messages from the replay log and every other place. Needs an administrator. */
     @Forwarded(HANDLE)
-    default Erasures erasures(Caller caller) {
-        throw new UnsupportedOperationException("erasures");
-    }
+    Erasures erasures(Caller caller);
 }

@@ -14,7 +14,7 @@ import java.util.Set;
 public interface Routing {
     String JNDI_NAME = "java:global/broker-ear/broker-ejb/Routing";
 
-    /** Returns the plain (non-EJB) object through which the caller publishes and settles messages. It stays usable after the EJB stops. */
+    /** Returns the plain (non-EJB) object through which the caller publishes. It stays usable after the EJB stops. */
     MessageVpn connect(Caller caller);
 
     /** Returns the operations on the durable queues and topic endpoints, restricted by the caller's permissions. */
@@ -29,7 +29,10 @@ public interface Routing {
     /** Deletes a durable subscription. Refused with {@code NOT_FOUND}, or with {@code NOT_ALLOWED} while it has a consumer. */
     void unsubscribe(Caller caller, String endpointName);
 
-    /** Creates a temporary queue or subscription, or joins a shared one; see {@link MessageVpn#createTemporary}. */
+    /**
+     * Creates a queue or subscription that lives as long as its owner, or joins a shared one. Refused with {@code INVALID_SELECTOR},
+     * {@code INVALID_PARAMETER} (name), or {@code NOT_ALLOWED} if the shared endpoint has another topic or selector.
+     */
     TemporaryEndpoint createTemporary(Caller caller, TemporaryRequest request);
 
     /** Atomically replaces the filters of a durable queue, or of the caller's temporary queue. Concurrent calls share a commit. */

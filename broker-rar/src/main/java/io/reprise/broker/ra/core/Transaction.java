@@ -1,6 +1,5 @@
 package io.reprise.broker.ra.core;
 
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -9,6 +8,7 @@ import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.spi.consumer.NetworkReceiver;
+import io.reprise.broker.model.spi.consumer.Outcome;
 import io.reprise.broker.ra.wire.WireConnection;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,6 +3,7 @@ package io.reprise.broker.ra.jms;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.ClusterLock;
 import io.reprise.broker.model.spi.LockSpi;
 import io.reprise.broker.model.spi.QueueChange;
 import jakarta.jms.InvalidClientIDException;
@@ -96,12 +97,12 @@ public final class ClientIds {
             AtomicBoolean lost = new AtomicBoolean();
             lock = broker.coordination()
                     .orElseThrow()
-                    .tryLock(key.vpnName(), "jms/" + key.clientId(), "", () -> {
+                    .tryLock(key.vpnName(), "jms/" + key.clientId(), "", ClusterLock.Holder.onLoss(() -> {
                         if (lost.compareAndSet(false, true)) {
                             // Failures are ignored here: VpnEndListeners notifies the connection if the VPN is gone.
                             new OwnerRetry(broker, key.vpnName()).start(() -> !freed, this::renew, gone -> {});
                         }
-                    })
+                    }))
                     .orElse(null);
             lockLost = lost;
             return lock != null;

@@ -3,9 +3,9 @@ package io.reprise.broker.ra.jms;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.CoordinationSpi;
 import io.reprise.broker.model.spi.ThreadPools;
 import io.reprise.broker.model.spi.VpnEndListeners;
-import io.reprise.broker.model.vpn.Coordination;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
@@ -38,7 +38,7 @@ record OwnerRetry(BrokerSpi broker, String vpnName) {
                 step.run();
             }
         } catch (BrokerException e) {
-            if (Coordination.isFailover(e.code())
+            if (CoordinationSpi.isFailover(e.code())
                     && !broker.shared(VpnEndListeners.class, VpnEndListeners::new)
                             .hasBrokerStopped()) {
                 ThreadPools.retryAfter(INTERVAL_MILLIS, () -> start(stillNeeded, step, onFailure));

@@ -5,10 +5,10 @@ import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
+import io.reprise.broker.model.spi.CoordinationSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
-import io.reprise.broker.model.vpn.Coordination;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -80,7 +80,7 @@ final class RebindingFlow implements ConsumerFlow {
             }
             rebinding = true;
         }
-        if (Coordination.isFailover(cause.code())) {
+        if (CoordinationSpi.isFailover(cause.code())) {
             retry.start(
                     () -> !closed,
                     this::rebind,

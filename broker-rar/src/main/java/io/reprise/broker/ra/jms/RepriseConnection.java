@@ -74,7 +74,7 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
             BrokerSpi broker, Caller caller, ConnectionSettings settings, Executor executor, Constructor<C> constructor)
             throws JMSException {
         JmsConnectionInfo info = info(settings);
-        VpnSpi vpn = broker.routing().open(caller);
+        VpnSpi vpn = broker.routing().connect(caller);
         ConsumerBinding binding = new ConsumerBinding(vpn, broker, caller, info, InstantSource.system());
         InVmProvider provider = new InVmProvider(vpn, binding, info, executor, settings);
         Thread thread = Thread.currentThread();

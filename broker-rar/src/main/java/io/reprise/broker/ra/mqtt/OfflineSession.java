@@ -60,7 +60,7 @@ record OfflineSession(SessionStore store, SessionQueues queues) {
         try {
             VpnSpi vpn = store.broker()
                     .routing()
-                    .open(Caller.client(store.id().vpn(), owner))
+                    .connect(Caller.client(store.id().vpn(), owner))
                     .named(store.id().clientId());
             if (will.message().deliveryMode().isGuaranteed()) {
                 publishGuaranteed(will.message(), removal, vpn);

@@ -2,8 +2,8 @@ package io.reprise.broker.ra.mqtt;
 
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.ClusterLock;
 import io.reprise.broker.model.spi.CoordinationSpi;
-import io.reprise.broker.model.spi.LockHolderSpi;
 import io.reprise.broker.model.spi.LockSpi;
 import io.reprise.broker.model.spi.QueueChange;
 import java.util.Optional;
@@ -78,7 +78,7 @@ final class SessionLock {
         }
     }
 
-    private final class Events implements LockHolderSpi {
+    private final class Events implements ClusterLock.Holder {
         private final AtomicReference<@Nullable Reason> interruption = new AtomicReference<>();
 
         @Override

@@ -2,7 +2,6 @@ package io.reprise.broker.ra.mqtt;
 
 import static java.util.Objects.requireNonNull;
 
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.FlowEnd;
@@ -19,6 +18,7 @@ import io.reprise.broker.model.spi.consumer.ConsumerHandler;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.spi.consumer.NetworkReceiver;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
+import io.reprise.broker.model.spi.consumer.Outcome;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
 import io.reprise.broker.model.spi.memory.MessageMemory;
 import io.reprise.broker.model.spi.wire.CloseReason;

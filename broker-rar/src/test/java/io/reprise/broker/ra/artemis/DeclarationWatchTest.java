@@ -293,8 +293,8 @@ class DeclarationWatchTest {
         WorkUnit send =
                 WorkUnit.publishing(Message.to(TopicName.queueTopic("DLQ")).build());
 
-        assertThatThrownBy(
-                        () -> broker.broker().routing().open(EVE).commit(send).orThrow())
+        assertThatThrownBy(() ->
+                        broker.broker().routing().connect(EVE).commit(send).orThrow())
                 .hasMessageContaining("ACL profile");
     }
 

@@ -28,4 +28,9 @@ final class HeldCommit implements PendingOutcome {
     public void whenSettled(Executor executor, Consumer<CommitOutcome> listener) {
         var unused = outcome.thenAcceptAsync(listener, executor);
     }
+
+    @Override
+    public void whenDecided(Executor executor, Consumer<CommitOutcome> listener) {
+        whenSettled(executor, listener);
+    }
 }

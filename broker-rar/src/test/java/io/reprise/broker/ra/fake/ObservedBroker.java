@@ -131,8 +131,8 @@ public final class ObservedBroker implements AfterEachCallback {
             super(RoutingSpi.class, engine.broker().routing());
         }
 
-        public VpnSpi open(Caller caller) {
-            return vpn(caller.vpnName()).observe(target.open(caller));
+        public VpnSpi connect(Caller caller) {
+            return vpn(caller.vpnName()).observe(target.connect(caller));
         }
     }
 

@@ -87,7 +87,7 @@ final class Binding implements ConsumerHandler {
         }
         terminate();
         try {
-            VpnSpi vpn = broker.routing().open(caller);
+            VpnSpi vpn = broker.routing().connect(caller);
             ConsumerFlow newFlow = broker.redelivery()
                     .bindFlow(
                             caller,

@@ -1,7 +1,6 @@
 package io.reprise.broker.web.push;
 
 import io.reprise.broker.model.access.ClientIdentity;
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.error.BrokerException;
@@ -10,6 +9,7 @@ import io.reprise.broker.model.logging.RepeatedFailures;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.consumer.Outcome;
 import io.reprise.broker.model.spi.management.PushCounters;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
 import io.reprise.broker.model.spi.memory.MemoryBudget;

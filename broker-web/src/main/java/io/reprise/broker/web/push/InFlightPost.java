@@ -1,8 +1,8 @@
 package io.reprise.broker.web.push;
 
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.spi.consumer.Outcome;
 import io.reprise.broker.model.spi.management.PushCounters;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
 import io.reprise.broker.model.spi.memory.MessageMemory;

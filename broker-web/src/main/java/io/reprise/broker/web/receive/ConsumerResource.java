@@ -55,7 +55,7 @@ public final class ConsumerResource extends EngineResource {
                 key,
                 user,
                 options,
-                routing.open(caller),
+                routing.connect(caller),
                 MemoryBudget.of(broker()),
                 () -> redelivery.bindFlow(caller, options.bindRequest(key.kind(), call.endpoint(), client)));
         Map<String, Object> fields = new LinkedHashMap<>();

@@ -34,7 +34,7 @@ record LocalConsumer(HttpConsumers consumers, RoutingSpi routing, ConsumerKey ke
         consumer.beginCall();
         try {
             Map<String, Object> outcomes = new LinkedHashMap<>();
-            new SettleOperation(routing.open(Caller.management(key.vpn())), consumer)
+            new SettleOperation(routing.connect(Caller.management(key.vpn())), consumer)
                     .run(request)
                     .forEach((token, outcome) -> outcomes.put(token, outcome.text()));
             return JsonText.writeObject(Map.of("settlements", outcomes));

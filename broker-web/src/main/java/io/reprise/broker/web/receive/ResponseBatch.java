@@ -1,8 +1,8 @@
 package io.reprise.broker.web.receive;
 
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
+import io.reprise.broker.model.spi.consumer.Outcome;
 import io.reprise.broker.model.spi.memory.MessageMemory;
 import java.util.ArrayList;
 import java.util.HashSet;

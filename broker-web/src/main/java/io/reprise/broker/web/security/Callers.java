@@ -48,7 +48,7 @@ public final class Callers {
 
     public static VpnSpi vpn(BrokerSpi broker, RoutingSpi routing, String vpnName, HttpServletRequest request) {
         ClientIdentity caller = admit(broker, request, vpnName);
-        return named(routing.open(Caller.client(vpnName, caller)), caller);
+        return named(routing.connect(Caller.client(vpnName, caller)), caller);
     }
 
     /** Connects without a call through the container. */

@@ -81,6 +81,11 @@ class PublishShortcutTest {
         CompletableFuture<CommitOutcome> outcome = new CompletableFuture<>();
         server.spy().intercept(VpnSpi.class, "submit", call -> new PendingOutcome() {
             @Override
+            public void whenDecided(Executor executor, Consumer<CommitOutcome> listener) {
+                whenSettled(executor, listener);
+            }
+
+            @Override
             public CommitOutcome await() {
                 throw new IllegalStateException("A thread waits for the commit");
             }
@@ -106,10 +111,10 @@ class PublishShortcutTest {
     @Test
     void onlyTheResourceCallsTheSingleton() {
         post("client", "default/QUEUE/q", "Solace-Priority", "7", "*/*");
-        assertThat(server.spy().calls(RoutingSpi.class, "open")).isEmpty();
+        assertThat(server.spy().calls(RoutingSpi.class, "connect")).isEmpty();
 
         post("client", "default/QUEUE/q", "Solace-Priority", "7", "*/*;q=0.5");
-        assertThat(server.spy().calls(RoutingSpi.class, "open")).hasSize(1);
+        assertThat(server.spy().calls(RoutingSpi.class, "connect")).hasSize(1);
     }
 
     private TestResponse post(String user, String path, String header, String value, String accept) {

@@ -66,6 +66,11 @@ class DeferredResponseTest {
     void connect() throws IOException {
         server.spy().intercept(VpnSpi.class, "submit", call -> new PendingOutcome() {
             @Override
+            public void whenDecided(Executor executor, Consumer<CommitOutcome> listener) {
+                whenSettled(executor, listener);
+            }
+
+            @Override
             public CommitOutcome await() {
                 throw new IllegalStateException("A thread waits for the commit");
             }

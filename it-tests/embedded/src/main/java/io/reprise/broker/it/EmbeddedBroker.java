@@ -7,7 +7,6 @@ import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.model.access.ClientIdentity;
-import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.definition.DefinitionProblem;
 import io.reprise.broker.model.definition.DefinitionsDocument;
 import io.reprise.broker.model.definition.DefinitionsReader;
@@ -264,7 +263,7 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     /** Returns the broker with all its VPNs. */
     public Broker broker() {
-        return new BrokerAdapter(broker);
+        return broker;
     }
 
     /** Stops the broker, allowing a few seconds for work in progress. Idempotent. */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.it.EmbeddedBroker;
 import io.reprise.broker.it.database.DatabaseDump;
 import io.reprise.broker.it.database.EmbeddedMariaDb;
-import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -57,7 +56,7 @@ class InDoubtBackupTest {
                 EmbeddedMariaDb other = EmbeddedMariaDb.startTemporary()) {
             try (EmbeddedBroker original = BackupTest.start(server, EmbeddedMariaDb.DATABASE)) {
                 BackupTest.configure(original);
-                BrokerSpi broker = ((BrokerAdapter) original.broker()).broker();
+                BrokerSpi broker = (BrokerSpi) original.broker();
                 VpnSpi vpn = broker.vpn("default");
                 for (String name : List.of("a", "b", "c")) {
                     vpn.commit(WorkUnit.publishing(workQueueMessage(name))).orThrow();
@@ -72,7 +71,7 @@ class InDoubtBackupTest {
             DatabaseDump.load(other, EmbeddedMariaDb.DATABASE, dump);
 
             try (EmbeddedBroker restored = BackupTest.start(other, EmbeddedMariaDb.DATABASE)) {
-                BrokerSpi broker = ((BrokerAdapter) restored.broker()).broker();
+                BrokerSpi broker = (BrokerSpi) restored.broker();
                 VpnSpi vpn = broker.vpn("default");
                 assertThat(vpn.preparedBranches().stream().map(BranchId::of))
                         .containsExactlyInAnyOrder(COMMITTED, ROLLED_BACK, UNDECIDED);
@@ -85,7 +84,7 @@ class InDoubtBackupTest {
                 assertThat(vpn.preparedBranches().stream().map(BranchId::of)).containsExactly(UNDECIDED);
             }
             try (EmbeddedBroker reopened = BackupTest.start(other, EmbeddedMariaDb.DATABASE)) {
-                BrokerSpi broker = ((BrokerAdapter) reopened.broker()).broker();
+                BrokerSpi broker = (BrokerSpi) reopened.broker();
                 VpnSpi vpn = broker.vpn("default");
                 vpn.commitPrepared(UNDECIDED).orThrow();
                 assertThat(bodies(broker)).containsExactlyInAnyOrder("of a", "b", "x".repeat(400_000));

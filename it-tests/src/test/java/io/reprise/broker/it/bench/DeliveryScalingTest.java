@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.it.fixture.EmbeddedFixture;
-import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.management.TrafficSample;
 import io.reprise.broker.model.testing.Seeds;
 import io.reprise.broker.model.vpn.Broker;
@@ -191,10 +191,8 @@ class DeliveryScalingTest extends EmbeddedFixture {
 
     /** A chart's last point is the current reading, not a sample. */
     private static boolean hasTrafficSampleAfter(long second) {
-        List<TrafficSample> chart = ((BrokerAdapter) broker.broker())
-                .broker()
-                .administration(Broker.DEFAULT_VPN)
-                .recentTraffic();
+        List<TrafficSample> chart =
+                ((BrokerSpi) broker.broker()).administration(Broker.DEFAULT_VPN).recentTraffic();
         return chart.size() > 1 && chart.get(chart.size() - 2).epochSecond() > second;
     }
 

@@ -3,9 +3,9 @@ package io.reprise.broker.it.console;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.Routing;
 import jakarta.ejb.EJB;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;
@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 public class PrepareServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
-    @EJB(lookup = Routing.JNDI_NAME)
-    private transient @Nullable Routing routing;
+    @EJB(lookup = RoutingSpi.JNDI_NAME)
+    private transient @Nullable RoutingSpi routing;
 
     @Override
     protected void doPost(HttpServletRequest request, HttpServletResponse response) {

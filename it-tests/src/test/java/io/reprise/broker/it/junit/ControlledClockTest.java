@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.it.EmbeddedBroker;
 import io.reprise.broker.it.suite.TestSchema;
-import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.testing.TestControl;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Broker;
@@ -137,7 +137,7 @@ class ControlledClockTest extends KitFixture {
         TestSchema schema = TestSchema.create();
         System.setProperty("reprise.testMode", "true");
         try (EmbeddedBroker ordinary = EmbeddedBroker.start(schema.jdbcUrl(), schema.user(), schema.password())) {
-            assertThatThrownBy(() -> TestControl.of(((BrokerAdapter) ordinary.broker()).broker()))
+            assertThatThrownBy(() -> TestControl.of((BrokerSpi) ordinary.broker()))
                     .hasMessageContaining("not in test mode");
         } finally {
             System.clearProperty("reprise.testMode");

@@ -3,7 +3,6 @@ package io.reprise.broker.it.redelivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.fixture.EmbeddedFixture;
-import io.reprise.broker.model.compat.BrokerAdapter;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.Delivery;
@@ -12,6 +11,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.SynchronousReceiver;
@@ -149,8 +149,7 @@ class UndeliveredTest extends EmbeddedFixture {
     }
 
     private ConsumerFlow bind(String queueName) {
-        return ((BrokerAdapter) broker.broker())
-                .broker()
+        return ((BrokerSpi) broker.broker())
                 .redelivery()
                 .bindFlow(
                         Caller.management(Broker.DEFAULT_VPN),

@@ -130,7 +130,7 @@ class SingletonsIT {
             for (int attempt = 1; attempt <= 2; attempt++) {
                 Delivery delivery = next(session);
                 assertThat(delivery.deliveryCount()).isEqualTo(attempt);
-                routingSpi.open(APPLICATION).fail(delivery).await().orThrow();
+                routingSpi.connect(APPLICATION).fail(delivery).await().orThrow();
             }
         }
 

@@ -10,11 +10,11 @@ import io.reprise.broker.engine.replay.ReplayService;
 import io.reprise.broker.engine.routing.RoutingService;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.ClusterLock;
 import io.reprise.broker.model.spi.LockSpi;
 import io.reprise.broker.model.spi.QueueChange;
 import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.model.vpn.ClusterLock;
 import java.util.Optional;
 
 /** The cluster locks of one period (epoch) in which this node owns a VPN. Thread-safe. */

@@ -6,7 +6,7 @@ import io.reprise.broker.engine.deliver.LockTable;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.BrokerSpi;
-import io.reprise.broker.model.spi.LockHolderSpi;
+import io.reprise.broker.model.spi.ClusterLock;
 import io.reprise.broker.model.spi.LockSpi;
 import io.reprise.broker.model.spi.QueueChange;
 import java.util.Optional;
@@ -38,7 +38,7 @@ final class HostedLocks {
     }
 
     boolean tryLock(long id, String name, String demand) {
-        Optional<LockSpi> lock = epoch().tryLock(name, demand, new LockHolderSpi() {
+        Optional<LockSpi> lock = epoch().tryLock(name, demand, new ClusterLock.Holder() {
             @Override
             public void lost() {
                 link.send(ServiceId.DELIVERY, Notice.LOCK_LOST.to(id).toByteArray());

@@ -8,9 +8,9 @@ import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.ClusterLock;
 import io.reprise.broker.model.spi.LockSpi;
 import io.reprise.broker.model.spi.QueueChange;
-import io.reprise.broker.model.vpn.ClusterLock;
 import java.util.Optional;
 
 /** A lock that the node that owns the VPN holds for this node. Thread-safe. */

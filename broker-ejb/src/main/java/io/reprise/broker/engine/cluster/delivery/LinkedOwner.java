@@ -12,7 +12,6 @@ import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
-import io.reprise.broker.model.spi.PendingOutcomeSpi;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
@@ -136,7 +135,7 @@ final class LinkedOwner implements LinkHandler {
         targets.values().forEach(target -> target.linkEnded(cause));
     }
 
-    private record Settlement(CompletableFuture<CommitOutcome> outcome) implements PendingOutcomeSpi {
+    private record Settlement(CompletableFuture<CommitOutcome> outcome) implements PendingOutcome {
         @Override
         public CommitOutcome await() {
             return outcome.join();

@@ -1,9 +1,9 @@
 package io.reprise.broker.engine.cluster.delivery;
 
 import io.reprise.broker.engine.cluster.Routes;
+import io.reprise.broker.model.spi.ClusterLock;
 import io.reprise.broker.model.spi.CoordinationSpi;
 import io.reprise.broker.model.spi.LockSpi;
-import io.reprise.broker.model.vpn.ClusterLock;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 

@@ -16,7 +16,6 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.BrokerSpi;
-import io.reprise.broker.model.spi.LiveSpi;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
@@ -36,7 +35,7 @@ public record RoutedLive(
         Caller caller,
         @Nullable String clientName,
         Function<TopicName, List<PendingOutcome>> earlierSends)
-        implements LiveSpi {
+        implements LiveSubjects {
     static LiveSubjects local(BrokerSpi local, Caller caller, @Nullable String clientName) {
         ClientIdentity client = caller.client();
         VpnSpi vpn = client == null ? local.vpn(caller.vpnName()) : local.vpn(caller.vpnName(), client);

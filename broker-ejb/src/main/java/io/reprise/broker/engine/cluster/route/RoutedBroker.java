@@ -71,12 +71,12 @@ public final class RoutedBroker implements BrokerSpi {
 
     @Override
     public VpnSpi vpn(String name) {
-        return routing.open(Caller.management(name));
+        return routing.connect(Caller.management(name));
     }
 
     @Override
     public VpnSpi vpn(String name, ClientIdentity client) {
-        return routing.open(Caller.client(name, client));
+        return routing.connect(Caller.client(name, client));
     }
 
     @Override
@@ -124,7 +124,7 @@ public final class RoutedBroker implements BrokerSpi {
 
     @Override
     public void deleteVpn(String name, long expectedVersion) {
-        routing.open(Caller.management(name)).call(new VpnCall.Delete(expectedVersion));
+        routing.connect(Caller.management(name)).call(new VpnCall.Delete(expectedVersion));
         announceVpns();
     }
 

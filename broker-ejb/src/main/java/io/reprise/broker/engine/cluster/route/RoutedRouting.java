@@ -14,7 +14,7 @@ import java.util.Set;
 /** Calls the Routing singleton of each VPN's owner. */
 record RoutedRouting(ClusterRoutes routes) implements RoutingSpi {
     @Override
-    public RoutedVpn open(Caller caller) {
+    public RoutedVpn connect(Caller caller) {
         ClusterVpn vpn = routes.vpn(caller.vpnName());
         RoutedVpn connection =
                 new RoutedVpn(routes, vpn, caller, null, routes.engine().connection(caller));

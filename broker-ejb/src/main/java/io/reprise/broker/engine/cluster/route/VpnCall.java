@@ -19,7 +19,7 @@ sealed interface VpnCall {
     record Connect() implements VpnCall {
         @Override
         public byte[] run(ClusterEngine engine, Caller caller) {
-            engine.local().routing().open(caller);
+            engine.local().routing().connect(caller);
             return new byte[0];
         }
     }

@@ -13,7 +13,7 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Unknown;
-import io.reprise.broker.model.spi.PendingOutcomeSpi;
+import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.VpnSpi;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A request at its sender's node, and its outcome. {@link SendQueue} enforces its time limit. Thread-safe. */
-final class PendingSend implements PendingOutcomeSpi {
+final class PendingSend implements PendingOutcome {
     private static final System.Logger LOG = SafeLogger.of(PendingSend.class);
 
     final SendRequest request;

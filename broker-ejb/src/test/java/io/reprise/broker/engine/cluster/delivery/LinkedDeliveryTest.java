@@ -24,6 +24,7 @@ import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.ClusterLock;
 import io.reprise.broker.model.spi.LockSpi;
 import io.reprise.broker.model.spi.consumer.ConnectionEnd;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
@@ -161,7 +162,7 @@ class LinkedDeliveryTest {
                 .broker()
                 .coordination()
                 .orElseThrow()
-                .tryLock(linked.vpn().name(), "lock", "", () -> lost.complete(true))
+                .tryLock(linked.vpn().name(), "lock", "", ClusterLock.Holder.onLoss(() -> lost.complete(true)))
                 .orElseThrow();
 
         if (ownerDies) {

@@ -240,7 +240,7 @@ class RecoveryOrderTest extends RecoveryFixture {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aRedoneReplyToARequesterThatHasLeftIsNotRefused(boolean drops) {
-        VpnSpi vpn = broker.broker().routing().open(Caller.management(VPN));
+        VpnSpi vpn = broker.broker().routing().connect(Caller.management(VPN));
         Message reply = TestVpn.message("#P2P/QUE/#TEMP/gone", "reply");
         process("request");
         assertThatThrownBy(() -> vpn.requireSend(reply, 0)).hasMessageContaining("does not exist");
@@ -258,7 +258,7 @@ class RecoveryOrderTest extends RecoveryFixture {
 
     @Test
     void aRedoneSendThatIsDroppedNeedsNoQueue() {
-        VpnSpi vpn = broker.broker().routing().open(Caller.management(VPN));
+        VpnSpi vpn = broker.broker().routing().connect(Caller.management(VPN));
         Message export = TestVpn.message("#P2P/QUE/export", "row");
         broker.administration().createEndpoint(EndpointKind.QUEUE, "export", TestVpn.queue(), List.of());
         publish("q", "order");

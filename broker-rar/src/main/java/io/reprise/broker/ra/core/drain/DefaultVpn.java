@@ -31,7 +31,7 @@ record DefaultVpn(BrokerSpi broker) {
     private static final Caller CALLER = Caller.management(Broker.DEFAULT_VPN);
 
     VpnSpi connection() {
-        return broker.routing().open(CALLER);
+        return broker.routing().connect(CALLER);
     }
 
     Transfers transfers() {

@@ -1,6 +1,6 @@
 package io.reprise.broker.ra.inbound.activation;
 
-import io.reprise.broker.model.vpn.Coordination;
+import io.reprise.broker.model.spi.CoordinationSpi;
 import io.reprise.broker.ra.inbound.session.BoundBean;
 import io.reprise.broker.ra.inbound.session.FlowDelivery;
 
@@ -10,7 +10,7 @@ record BoundFlow(FlowDelivery delivery, FlowPause pause, BoundBean bean, boolean
     boolean endedInFailover() {
         return clustered
                 && delivery.end()
-                        .filter(end -> Coordination.isFailover(end.code()))
+                        .filter(end -> CoordinationSpi.isFailover(end.code()))
                         .isPresent();
     }
 }

@@ -1,11 +1,11 @@
 package io.reprise.broker.ra.inbound.activation;
 
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.management.ConsumerPause;
 import io.reprise.broker.model.spi.consumer.ConsecutiveFailures;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.FlowDecorator;
+import io.reprise.broker.model.spi.consumer.Outcome;
 import io.reprise.broker.model.spi.consumer.PausePolicy;
 import io.reprise.broker.model.spi.consumer.ProbingFlow;
 import io.reprise.broker.ra.inbound.outcome.DeliveryOutcome;

@@ -3,7 +3,7 @@ package io.reprise.broker.ra.inbound.activation;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.BrokerSpi;
-import io.reprise.broker.model.vpn.Coordination;
+import io.reprise.broker.model.spi.CoordinationSpi;
 import java.time.Duration;
 
 /**
@@ -25,7 +25,7 @@ final class StartupGrace {
 
     /** Whether to bind again after {@link #POLL_INTERVAL}, without counting an attempt, because the VPN is failing over. */
     boolean awaitsOwner(BrokerSpi broker, ErrorCode cause) {
-        return broker.coordination().isPresent() && Coordination.isFailover(cause) && failoverPollsLeft-- > 0;
+        return broker.coordination().isPresent() && CoordinationSpi.isFailover(cause) && failoverPollsLeft-- > 0;
     }
 
     /** Whether to ask again after {@link #POLL_INTERVAL} instead of binding. Once false, it stays false. */

@@ -78,7 +78,7 @@ public final class EndpointBinding {
         resolveAgainIfGuessed();
         Caller caller = Caller.client(
                 destination.vpnName(), settings.identity().login().authenticate(broker, destination.vpnName()));
-        VpnSpi vpn = broker.routing().open(caller);
+        VpnSpi vpn = broker.routing().connect(caller);
         DeclaredQueues queues = new DeclaredQueues(broker, caller, vpn);
         // The first delivery must already follow the server's configuration.
         if (destination.kind() == EndpointKind.QUEUE) {

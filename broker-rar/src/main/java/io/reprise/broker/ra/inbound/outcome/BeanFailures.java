@@ -1,12 +1,12 @@
 package io.reprise.broker.ra.inbound.outcome;
 
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.delivery.DeliveryFailure.Cause;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
+import io.reprise.broker.model.spi.consumer.Outcome;
 import io.reprise.broker.ra.jms.ExceptionChains;
 import jakarta.resource.ResourceException;
 import java.lang.System.Logger;

@@ -1,8 +1,8 @@
 package io.reprise.broker.ra.inbound.outcome;
 
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
+import io.reprise.broker.model.spi.consumer.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,12 +1,12 @@
 package io.reprise.broker.ra.inbound.session;
 
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.model.spi.consumer.DeliveryEnding;
 import io.reprise.broker.model.spi.consumer.ExplainableDelivery;
+import io.reprise.broker.model.spi.consumer.Outcome;
 import io.reprise.broker.ra.inbound.outcome.BeanFailures;
 import io.reprise.broker.ra.inbound.outcome.DeliveryAttempt;
 import io.reprise.broker.ra.inbound.outcome.DeliveryOutcome;

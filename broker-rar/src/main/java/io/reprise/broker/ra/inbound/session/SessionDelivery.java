@@ -1,6 +1,5 @@
 package io.reprise.broker.ra.inbound.session;
 
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.logging.RepeatedFailures;
@@ -9,6 +8,7 @@ import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerHandler;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.model.spi.consumer.DeliverySettler;
+import io.reprise.broker.model.spi.consumer.Outcome;
 import io.reprise.broker.model.spi.consumer.WaitPolicy;
 import io.reprise.broker.ra.environment.AdapterExecutor;
 import io.reprise.broker.ra.inbound.ahead.RunAhead;

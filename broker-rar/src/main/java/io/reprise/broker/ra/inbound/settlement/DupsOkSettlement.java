@@ -1,11 +1,11 @@
 package io.reprise.broker.ra.inbound.settlement;
 
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
+import io.reprise.broker.model.spi.consumer.Outcome;
 import io.reprise.broker.ra.inbound.outcome.BeanFailures;
 import io.reprise.broker.ra.inbound.outcome.DeliveryAttempt;
 import io.reprise.broker.ra.inbound.outcome.DeliveryOutcome;

@@ -1,8 +1,8 @@
 package io.reprise.broker.ra.inbound.settlement;
 
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
+import io.reprise.broker.model.spi.consumer.Outcome;
 import io.reprise.broker.ra.environment.AdapterExecutor;
 import io.reprise.broker.ra.inbound.outcome.BeanFailures;
 import io.reprise.broker.ra.inbound.outcome.DeliveryAttempt;

@@ -1,9 +1,9 @@
 package io.reprise.broker.ra.inbound.settlement;
 
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
+import io.reprise.broker.model.spi.consumer.Outcome;
 import io.reprise.broker.ra.environment.AdapterExecutor;
 import io.reprise.broker.ra.inbound.ahead.CommitTimes;
 import io.reprise.broker.ra.inbound.ahead.RunAhead;

@@ -1,12 +1,12 @@
 package io.reprise.broker.ra.jms.session;
 
-import io.reprise.broker.model.consumer.Outcome;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.consumer.ConsumerHandler;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
+import io.reprise.broker.model.spi.consumer.Outcome;
 import io.reprise.broker.ra.jms.message.LargeBodies;
 import jakarta.jms.JMSException;
 import java.util.function.Consumer;

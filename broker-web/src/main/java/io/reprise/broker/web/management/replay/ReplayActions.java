@@ -55,7 +55,7 @@ public final class ReplayActions extends EngineResource {
         boolean operator = RequestRoles.inVpn(call.vpn(), Roles.ADMIN, Roles.OPERATOR);
         Caller caller = operator ? call.managementCaller() : Caller.client(call.vpn(), Callers.of(request, call.vpn()));
         // A client without the permission must not learn the name of the log.
-        routing.open(caller).requirePermission(call.kind(), call.name(), Permission.CONSUME);
+        routing.connect(caller).requirePermission(call.kind(), call.name(), Permission.CONSUME);
         StartReplayBody aligned =
                 requireLog(call, body.logName()).map(body::alignedWith).orElse(body);
         return SempResponses.done(call.semp(), run(call, caller, aligned));

@@ -10,7 +10,7 @@ import io.reprise.broker.model.json.StrictJson;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
-import io.reprise.broker.model.spi.ReplayLogSpi;
+import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
@@ -92,7 +92,7 @@ class LogExportTest {
 
     @Test
     void trimmingBeforeTheFirstMessageOnlyMovesTheStart() {
-        server.engine().beforeNext(ReplayLogSpi.class, "message", this::trimAllButTheLast);
+        server.engine().beforeNext(ReplayLog.class, "message", this::trimAllButTheLast);
 
         assertThat(bodies("")).containsExactly("c");
     }
@@ -101,9 +101,9 @@ class LogExportTest {
     void trimmingWithinTheHeadStartOnlyMovesTheStart() {
         server.engine()
                 .beforeNext(
-                        ReplayLogSpi.class,
+                        ReplayLog.class,
                         "message",
-                        () -> server.engine().beforeNext(ReplayLogSpi.class, "message", this::trimAllButTheLast));
+                        () -> server.engine().beforeNext(ReplayLog.class, "message", this::trimAllButTheLast));
 
         assertThat(bodies("")).containsExactly("c");
     }
@@ -149,8 +149,7 @@ class LogExportTest {
 
     private void beforeMessage(int number, Runnable action) {
         server.engine()
-                .beforeNext(
-                        ReplayLogSpi.class, "message", number == 1 ? action : () -> beforeMessage(number - 1, action));
+                .beforeNext(ReplayLog.class, "message", number == 1 ? action : () -> beforeMessage(number - 1, action));
     }
 
     private void trimAllButTheLast() {

@@ -6,7 +6,7 @@ import io.reprise.broker.it.junit.driver.BrokerDriver;
 import io.reprise.broker.it.junit.driver.DriverCall;
 import io.reprise.broker.it.suite.BrokerDatabase;
 import io.reprise.broker.it.suite.SharedDatabase;
-import io.reprise.broker.model.compat.BrokerAdapter;
+import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.Broker;
 import jakarta.jms.ConnectionFactory;
 import java.util.Map;
@@ -21,7 +21,7 @@ final class EmbeddedEnvironment {
         EmbeddedBroker embedded = EmbeddedBroker.startInTestMode(database.url(), database.user(), database.password());
         SharedDatabase.beforeStop(embedded::close);
         Broker broker = embedded.broker();
-        BrokerDriver driver = new EngineDriver(((BrokerAdapter) broker).broker());
+        BrokerDriver driver = new EngineDriver((BrokerSpi) broker);
         ConnectionFactory factory = embedded.connectionFactory();
         return new TestEnvironment(
                 DriverCall.driver(call -> call.run(driver)),

@@ -1,4 +1,4 @@
-package io.reprise.broker.model.consumer;
+package io.reprise.broker.model.spi.consumer;
 
 /** How a consumer settles a delivery. */
 public enum Outcome {
