@@ -114,8 +114,9 @@ public final class EngineKeys {
             new AttributeType.Choice<>(PollWait.class, PollWait::word),
             "",
             PollWait.LIMITED,
-            "Whether a receive waits for non-persistent sends that have returned but are not on disk yet "
-                    + "(docs/guarantees.md). With always, a loop that receives until it gets null may never end. "
+            "Which non-persistent sends a receive waits for, if they have returned but are not on disk yet "
+                    + "(docs/guarantees.md). With limited, its own and those before its consumer's first receive. "
+                    + "With always, all; a loop that receives until it gets null may then never end. "
                     + "With never, a receive or a statistic can miss a message that was just sent.");
     public static final Attribute<Long> REPLAY_LOG_WAIT = number(
             "reprise.engine.replayLogWait",

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** Whether a receive waits for the non-persistent sends that have returned but are not stored yet [LOG.md L5]. */
 public enum PollWait {
-    /** Unless that could keep a loop of polls from ending, as it did in earlier releases. */
+    /** For its own, and for those before its consumer's first receive. */
     LIMITED,
     ALWAYS,
     NEVER;

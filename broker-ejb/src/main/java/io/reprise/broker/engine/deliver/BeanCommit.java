@@ -42,11 +42,6 @@ public final class BeanCommit {
         return isBean && !isLinked;
     }
 
-    /** Whether it serves a consumer on another node that is not a bean. A take does not show whether that one is in a receive. */
-    boolean isLinkedClient() {
-        return isLinked && !isBean;
-    }
-
     void prepared(long preparedMsgId) {
         if (isBean) {
             msgId = preparedMsgId;

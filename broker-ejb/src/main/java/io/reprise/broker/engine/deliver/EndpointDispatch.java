@@ -26,13 +26,10 @@ import io.reprise.broker.model.management.Statistic;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.session.SessionChange;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
-import io.reprise.broker.model.spi.consumer.PollLoop;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +50,6 @@ public final class EndpointDispatch {
     private final RecentFailures failures = new RecentFailures();
     private final BacklogTrend trend = new BacklogTrend();
     private final BacklogSetbacks setbacks = new BacklogSetbacks();
-    private final AtomicReference<@Nullable PollLoop> passedOnLoop = new AtomicReference<>();
     private volatile boolean receivesDeadLetters;
     private final OverlongDelays overlongDelays = new OverlongDelays(this);
     private volatile Optional<Discard> lastDiscard = Optional.empty();
@@ -69,17 +65,6 @@ public final class EndpointDispatch {
         this.sessionDispatcher = new SessionDispatcher(monitor);
         this.remoteReturns = new RemoteReturns(monitor, timer);
         this.reservations = new RemovalReservations(monitor, timer);
-    }
-
-    /** Returns the loop that a closed session has passed on, or a new one. */
-    PollLoop takePollLoop() {
-        return Objects.requireNonNullElseGet(passedOnLoop.getAndSet(null), PollLoop::new);
-    }
-
-    void passOn(@Nullable PollLoop loop) {
-        if (loop != null && loop.outlivesSession()) {
-            passedOnLoop.set(loop);
-        }
     }
 
     DispatchContext context() {

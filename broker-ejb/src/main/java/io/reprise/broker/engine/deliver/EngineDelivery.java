@@ -451,7 +451,6 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
     /** Like {@link #beginSettling}, and tells a remote consumer's connection that the delivery has an outcome, even on false. */
     boolean beginAcknowledging() {
         boolean begun = beginSettling();
-        session().receives().acknowledging();
         reportOutcome();
         return begun;
     }

@@ -23,6 +23,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.DueSends;
 import io.reprise.broker.model.spi.consumer.Receive;
 import io.reprise.broker.model.spi.consumer.RedoBatch;
 import io.reprise.broker.model.work.HandOff;
@@ -31,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -39,7 +39,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +55,6 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     private final EngineFlow flow;
     private final WaitingSessions.Place place = new WaitingSessions.Place();
     private final BeanCommit beanCommit;
-    private final SessionReceives receives = new SessionReceives(this);
 
     /** The sessions through which its {@link EngineRedoBatch}es take from other flows. They never wait, and their flows do not list them. */
     private final Map<EngineFlow, EngineSession> guests = new ConcurrentHashMap<>(0);
@@ -68,14 +66,11 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     private volatile boolean closed;
     private volatile boolean takesTurns;
 
-    /** See {@link Poller#spansSessions}. */
-    volatile @Nullable Object spanningNode;
-
     private volatile long progressMillis;
     private volatile @Nullable EngineConnection connection;
 
     // Used only by the receiving thread.
-    private final WaitBudget reorderWaits = new WaitBudget(System::nanoTime);
+    private @Nullable DueSends due;
     private boolean hasTaken;
 
     /** Whether its next take prefetches nothing. Guarded by the {@link DispatchMonitor}. */
@@ -145,37 +140,30 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
 
     @Override
     public @Nullable Delivery take(Duration timeout) {
-        long startNanos = System.nanoTime();
-        long deadlineNanos = startNanos + timeout.toNanos();
+        if (timeout.isZero()) {
+            return takeNow(Receive.poll());
+        }
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
         boolean searches =
                 flow.scan() != null || isPartitioned() || dispatch.config().ordersGroups();
-        BooleanSupplier timedOut = timeout.isZero()
-                ? NO_TIME_OUT
-                : () -> searches
-                        && (System.nanoTime() - deadlineNanos >= 0
-                                || Thread.currentThread().isInterrupted());
+        BooleanSupplier timedOut = () -> searches
+                && (System.nanoTime() - deadlineNanos >= 0
+                        || Thread.currentThread().isInterrupted());
         // A bean only lingers here.
-        if (beanCommit.isBean()) {
-            return takeUntil(deadlineNanos, timedOut, () -> takeNow(timedOut));
-        }
-        if (!context().sends().concernReceives()) {
-            return receives.took(startNanos, takeUntil(deadlineNanos, timedOut, () -> takeApplied(timedOut)));
-        }
-        TakeAfterSends receive = new TakeAfterSends(this, startNanos, () -> takeApplied(timedOut));
-        Delivery taken = takeUntil(deadlineNanos, timedOut, receive::inOrder);
-        boolean isOver = taken != null || Thread.currentThread().isInterrupted();
-        return receives.took(startNanos, isOver ? taken : receive.afterWaiting(receives.loop()));
+        Receive receive = (beanCommit.isBean() ? Receive.PUSH : Receive.timed()).until(timedOut);
+        boolean mayMissSends = !receive.isPush() && context().sends().concernReceives();
+        Delivery taken = takeUntil(deadlineNanos, receive.waiting());
+        return taken == null && mayMissSends && !Thread.currentThread().isInterrupted() ? takeNow(receive) : taken;
     }
 
-    private @Nullable Delivery takeUntil(
-            long deadlineNanos, BooleanSupplier timedOut, Supplier<@Nullable Delivery> take) {
+    private @Nullable Delivery takeUntil(long deadlineNanos, Receive receive) {
         while (true) {
-            Delivery delivery = take.get();
+            Delivery delivery = takeNow(receive);
             if (delivery != null || isEnded()) {
                 return delivery;
             }
             signalled = false;
-            if (timedOut.getAsBoolean() || (dispatcher.registerWaiting(this) && !park(deadlineNanos))) {
+            if (receive.timedOut().getAsBoolean() || (dispatcher.registerWaiting(this) && !park(deadlineNanos))) {
                 dispatcher.stopWaiting(this);
                 return null;
             }
@@ -206,82 +194,36 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     }
 
     @Override
-    public @Nullable EngineDelivery takeNow(BooleanSupplier timedOut) {
-        OptionalLong start = Receive.startOf(timedOut);
-        EngineDelivery taken = takeNow(start, timedOut);
-        if (start.isPresent()) {
-            return receives.took(start.getAsLong(), taken);
+    public @Nullable EngineDelivery takeNow(Receive receive) {
+        if (receive.isPush()) {
+            // A new listener also begins with the urgent messages and last values of earlier sends.
+            return hasTaken || !context().sends().concernReceives()
+                    ? takeApplied(receive)
+                    : afterSends(DueSends.allBefore(System.nanoTime()), receive);
         }
-        if (timedOut instanceof Answered) {
-            receives.loop().answered();
-        }
-        if (taken != null) {
-            receives.pushed();
-        }
-        return taken;
+        due = DueSends.of(receive, due);
+        return context().sends().concernReceives() ? afterSends(due, receive) : takeApplied(receive);
     }
 
-    SessionReceives receives() {
-        return receives;
+    private @Nullable EngineDelivery afterSends(DueSends sends, Receive receive) {
+        TakeAfterSends take = new TakeAfterSends(this, sends, () -> takeApplied(receive));
+        return receive.kind().mayReturnEmpty() ? take.waitingIfEmpty() : take.inOrder();
     }
 
-    /** Only an application in this server polls on a thread of its own. */
-    boolean isOnClientThread() {
-        return !isRemote() && !beanCommit.isLinkedClient() && !flow.request().overHttp();
-    }
-
-    private @Nullable EngineDelivery takeNow(OptionalLong start, BooleanSupplier timedOut) {
-        // A new consumer also begins after earlier sends.
-        if (!context().sends().concernReceives() || (start.isEmpty() && hasTaken && !beanCommit.isLinkedClient())) {
-            return takeApplied(timedOut);
-        }
-        TakeAfterSends receive =
-                new TakeAfterSends(this, start.orElseGet(System::nanoTime), () -> takeApplied(timedOut));
-        EngineDelivery taken = receive.inOrder();
-        if (taken != null || start.isEmpty()) {
-            return taken;
-        }
-        return Receive.isLast(timedOut)
-                ? receive.afterWaiting(receives.loop())
-                : receive.afterWaitingForNow(receives.loop());
-    }
-
-    private @Nullable EngineDelivery takeApplied(BooleanSupplier timedOut) {
+    private @Nullable EngineDelivery takeApplied(Receive receive) {
         hasTaken = true;
         beanCommit.taking();
-        if (Receive.isPoll(timedOut)) {
+        if (receive.isPoll()) {
             dispatcher.endFailurePause(flow);
         }
         OutageRule rule = flow.outageRule();
         EngineDelivery taken = rule != null && rule.isFailing()
-                ? dispatcher.untriedFirst(rule, this).take(timedOut)
-                : takeNext(timedOut);
+                ? dispatcher.untriedFirst(rule, this).take(receive.timedOut())
+                : takeNext(receive.timedOut());
         if (taken == null) {
             dispatch.redo().wakeNext();
         }
         return taken;
-    }
-
-    Poller poller() {
-        Object source = flow.scan() == null ? dispatch : List.of(dispatch, flow.selector());
-        EngineConnection remote = connection;
-        if (remote != null) {
-            return new Poller(
-                    source, remote, Poller.REMOTE_CLIENTS, flow.client().name());
-        }
-        if (isOnClientThread()) {
-            return Poller.onCallingThread(source);
-        }
-        String clientSession = flow.request().clientSession();
-        return new Poller(
-                source,
-                clientSession.isEmpty() ? source : clientSession,
-                flow.request().overHttp() ? Poller.REMOTE_CLIENTS : spanningNode,
-                "");
-    }
-
-    WaitBudget reorderWaits() {
-        return reorderWaits;
     }
 
     /** Takes the first of these messages that is still free and matches the selector. None may belong to a group or partition. */
@@ -373,7 +315,8 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     public @Nullable Delivery extendBatch(Delivery previous) {
         EngineDelivery last = find(previous.token());
         // The consumer's transaction is open and must not be kept waiting, so a selector tests only a few messages.
-        EngineDelivery next = last != null && last.batchRole().isShareable() ? takeNow(() -> true) : null;
+        EngineDelivery next =
+                last != null && last.batchRole().isShareable() ? takeNow(Receive.PUSH.until(() -> true)) : null;
         if (next == null || joinBatch(next, previous)) {
             return next;
         }
@@ -695,7 +638,6 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
             return;
         }
         closed = true;
-        receives.passOn();
         flow.removeSession(this);
         dispatcher.sessionClosed(this);
         dispatcher.presentedTo(this).forEach(unsettledHandler);

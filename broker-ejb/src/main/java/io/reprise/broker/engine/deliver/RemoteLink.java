@@ -3,12 +3,12 @@ package io.reprise.broker.engine.deliver;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.live.Expiry;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.Receive;
 import io.reprise.broker.model.spi.consumer.RemoteSession;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +35,7 @@ final class RemoteLink implements RemoteSession {
 
     @Override
     public @Nullable Delivery take(Duration timeout) {
-        return takeNow(NO_TIME_OUT);
+        return takeNow(Receive.poll());
     }
 
     @Override
@@ -72,9 +72,9 @@ final class RemoteLink implements RemoteSession {
 
     /** A message that has to wait is put back, so that it keeps its position and other consumers can take it. */
     @Override
-    public @Nullable Delivery takeNow(BooleanSupplier timedOut) {
+    public @Nullable Delivery takeNow(Receive receive) {
         while (true) {
-            EngineDelivery next = session.takeNow(timedOut);
+            EngineDelivery next = session.takeNow(receive);
             synchronized (connection) {
                 if (next == null) {
                     gate.withdraw(this);
@@ -138,18 +138,14 @@ final class RemoteLink implements RemoteSession {
     }
 
     @Override
-    public void request(int credit, boolean drain) {
+    public void request(int credit, Receive receive) {
+        boolean drain = receive.isPoll();
         // A drain must not report an empty endpoint because it was not its turn.
         session.takesTurns(credit > 0 && !drain);
         if (drain != draining) {
             draining = drain;
             drainsEmpty = drain;
         }
-    }
-
-    @Override
-    public void requestRestOfDrain(int credit) {
-        request(credit, true);
     }
 
     @Override

@@ -6,34 +6,29 @@ import io.reprise.broker.engine.log.KeyDigest;
 import io.reprise.broker.engine.log.MessageKeys;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.message.Message;
-import io.reprise.broker.model.spi.consumer.PollLoop;
+import io.reprise.broker.model.spi.consumer.DueSends;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a receive see the {@link UnappliedSends} that began before it. It waits only if it would otherwise get nothing, or a message that
- * such a send overtakes or replaces. A {@link WaitBudget} limits the latter waits for other threads' sends. Used by the session's receiving thread.
+ * Lets a receive see the {@link UnappliedSends} that are due for it. It waits only if it would otherwise get nothing, or a message that
+ * such a send overtakes or replaces. Used by the session's receiving thread.
  *
- * @param startNanos when the receive began
  * @param take takes from what has been applied
  */
-record TakeAfterSends(EngineSession session, long startNanos, Supplier<@Nullable EngineDelivery> take) {
+record TakeAfterSends(EngineSession session, DueSends due, Supplier<@Nullable EngineDelivery> take) {
     /** Takes the message that would be next if the sends were applied, or null if there is none without them. */
     @Nullable
     EngineDelivery inOrder() {
         EndpointSettings settings = session.dispatch().config().settings();
         // The sends are listed first, because one may be applied between the take and the comparison.
-        List<Send> earlier = mayReorder(settings) ? earlierSends() : List.of();
+        List<Send> earlier = mayReorder(settings) ? dueSends() : List.of();
         EngineDelivery taken = take.get();
         if (taken == null || earlier.isEmpty()) {
             return taken;
         }
-        boolean mayWait =
-                session.context().sends().alwaysWait() || session.reorderWaits().allowsWait();
         List<Send> preceding = earlier.stream()
-                .filter(send -> mayWait || send.isOfThread(session.poller()))
                 .filter(send -> replaces(send.message(), taken.message(), settings)
                         || overtakes(send.message(), taken.message(), settings))
                 .toList();
@@ -41,40 +36,24 @@ record TakeAfterSends(EngineSession session, long startNanos, Supplier<@Nullable
             return taken;
         }
         taken.release();
-        long waitStartNanos = System.nanoTime();
         preceding.forEach(Send::await);
-        session.reorderWaits().charge(waitStartNanos);
         return take.get();
     }
 
-    /** Call it after a take has found no message, if the client goes on waiting. */
+    /** Like {@link #inOrder}, but returns null only if there is no message with the sends either. */
     @Nullable
-    EngineDelivery afterWaitingForNow(PollLoop loop) {
-        if (session.isEnded()) {
-            return null;
+    EngineDelivery waitingIfEmpty() {
+        EngineDelivery taken = inOrder();
+        if (taken != null || session.isEnded() || !session.flow().isActive()) {
+            return taken;
         }
-        session.context().sends().beforeReceive(startNanos, wantedSends(), loop).forEach(Send::await);
+        dueSends().stream().filter(send -> isWanted(send.message())).forEach(Send::await);
         return inOrder();
     }
 
-    /** Call it instead if the client would be told that there is none. */
-    @Nullable
-    EngineDelivery afterWaiting(PollLoop loop) {
-        return !session.isEnded()
-                        && session.flow().isActive()
-                        && session.context().sends().awaitForReceive(startNanos, wantedSends(), loop, session.poller())
-                ? inOrder()
-                : null;
-    }
-
-    private Predicate<Send> wantedSends() {
+    private List<Send> dueSends() {
         long endpointId = session.dispatch().config().id();
-        return send -> send.goesTo(endpointId) && isWanted(send.message());
-    }
-
-    private List<Send> earlierSends() {
-        long endpointId = session.dispatch().config().id();
-        return session.context().sends().beforeReceive(startNanos, send -> send.goesTo(endpointId));
+        return session.context().sends().dueFor(due, send -> send.goesTo(endpointId));
     }
 
     private boolean mayReorder(EndpointSettings settings) {

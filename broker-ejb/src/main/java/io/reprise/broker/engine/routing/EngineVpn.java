@@ -6,7 +6,7 @@ import io.reprise.broker.engine.commit.EncodedMessage;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EngineConnection;
 import io.reprise.broker.engine.deliver.EngineDelivery;
-import io.reprise.broker.engine.deliver.Poller;
+import io.reprise.broker.engine.deliver.UnappliedSends;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.feature.VpnEpoch;
@@ -21,6 +21,7 @@ import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveSubjects;
+import io.reprise.broker.model.live.SubscriptionLifecycle;
 import io.reprise.broker.model.management.TransactionView;
 import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
@@ -34,9 +35,10 @@ import io.reprise.broker.model.spi.BodyStoreSpi;
 import io.reprise.broker.model.spi.BodyUpload;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.DueSends;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
-import io.reprise.broker.model.spi.consumer.PollLoop;
 import io.reprise.broker.model.spi.memory.MessageMemory;
+import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.List;
 import java.util.Objects;
@@ -100,7 +102,7 @@ public final class EngineVpn implements VpnSpi {
     @Override
     public Runnable expect(WorkUnit unit) {
         VpnEpoch epoch = unit.isAnsweredAtAdmission() ? scope.vpn().epochOrNull() : null;
-        return epoch == null ? () -> {} : epoch.state(Publishing.class).expect(unit, client);
+        return epoch == null ? () -> {} : epoch.state(Publishing.class).expect(unit);
     }
 
     private static boolean isSmall(WorkUnit unit) {
@@ -410,19 +412,19 @@ public final class EngineVpn implements VpnSpi {
     }
 
     @Override
-    public boolean awaitSends(Predicate<Message> wanted, long startNanos, PollLoop loop) {
+    public void awaitSends(
+            @Nullable SubscriptionLifecycle subscription, TopicFilter topic, String selector, DueSends due) {
         VpnEpoch epoch = scope.vpn().epochOrNull();
         if (epoch == null) {
-            return true;
+            return;
         }
-        if (!epoch.core()
-                .sends()
-                .awaitForReceive(
-                        startNanos, send -> wanted.test(send.message()), loop, Poller.live(loop, client.name()))) {
-            return false;
+        UnappliedSends sends = epoch.core().sends();
+        if (sends.concernReceives()) {
+            Predicate<Message> selects = selector(selector);
+            sends.dueFor(due, send -> send.isOn(topic::matches) && selects.test(send.message()))
+                    .forEach(UnappliedSends.Send::await);
         }
         epoch.live().catchUp();
-        return true;
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.routing;
 
-import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.VpnCore;
@@ -87,7 +86,7 @@ public final class Publishing {
     }
 
     /** See {@link io.reprise.broker.model.spi.VpnSpi#expect}. */
-    Runnable expect(WorkUnit unit, ClientCounters client) {
+    Runnable expect(WorkUnit unit) {
         if (unit.publishes().get(0).origin() == null) {
             return () -> {};
         }
@@ -101,7 +100,7 @@ public final class Publishing {
         return endpointIds == null
                         || message.deliveryTimeMillis() > core.clock().millis()
                 ? () -> {}
-                : core.sends().expect(unit, message, endpointIds, client);
+                : core.sends().expect(unit, message, endpointIds);
     }
 
     /** Answers a non-persistent send at once if it is plainly admissible. Any other unit is passed to {@code offer}. */
@@ -114,12 +113,7 @@ public final class Publishing {
         };
         UnappliedSends.Send send =
                 unit.isAnsweredAtAdmission() && !work.messages().isEmpty()
-                        ? core.sends()
-                                .add(
-                                        unit,
-                                        work.messages().get(0).message(),
-                                        claim.endpointIds(),
-                                        work.recorder().client())
+                        ? core.sends().add(unit, work.messages().get(0).message(), claim.endpointIds())
                         : null;
         UnitOperation operation = new UnitOperation(work, unit, send, onDecided, acceptor, core.timeoutMillis());
         OptionalLong version = claim.admissibleAtVersion();

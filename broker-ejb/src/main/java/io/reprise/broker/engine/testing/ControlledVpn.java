@@ -8,6 +8,7 @@ import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveSubjects;
+import io.reprise.broker.model.live.SubscriptionLifecycle;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.SpecialProperties;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -16,8 +17,9 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.BodyStoreSpi;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.DueSends;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
-import io.reprise.broker.model.spi.consumer.PollLoop;
+import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
@@ -210,8 +212,9 @@ record ControlledVpn(VpnSpi vpn, CallScope scope, ControlledClock clock, Faults 
     }
 
     @Override
-    public boolean awaitSends(Predicate<Message> wanted, long startNanos, PollLoop loop) {
-        return vpn.awaitSends(wanted, startNanos, loop);
+    public void awaitSends(
+            @Nullable SubscriptionLifecycle subscription, TopicFilter topic, String selector, DueSends due) {
+        vpn.awaitSends(subscription, topic, selector, due);
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayStatus;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.Receive;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import java.time.Duration;
@@ -106,7 +107,7 @@ class EndpointSeriesTest {
                 .bindFlow(Caller.application(Broker.DEFAULT_VPN), new BindRequest(QUEUE, "q", "Exporter#1"))
                 .openSession();
         bean.requestReadAhead();
-        assertThat(bean.takeNow(ConsumerSession.NO_TIME_OUT)).isNotNull();
+        assertThat(bean.takeNow(Receive.poll())).isNotNull();
 
         broker.run(1);
 

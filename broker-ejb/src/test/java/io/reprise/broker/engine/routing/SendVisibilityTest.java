@@ -62,17 +62,13 @@ import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.search.MessageSearch;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.ReadStart;
-import io.reprise.broker.model.spi.VpnSpi;
-import io.reprise.broker.model.spi.consumer.ConsumerHandler;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
-import io.reprise.broker.model.spi.consumer.NetworkReceiver;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.Caller;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
-import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -325,23 +321,6 @@ class SendVisibilityTest {
     }
 
     @Test
-    void aBusyConsumerGetsAnotherThreadsUrgentMessageFirst() {
-        Consumer<BrokerSpi> test = api -> {
-            ConsumerSession session = consume(api);
-            storeBacklog(api, 2);
-            assertThat(receiveNow(session)).isNotNull();
-
-            CompletableFuture.runAsync(() -> send(api, 1, message().priority(9).text("urgent")))
-                    .join();
-
-            assertThat(TestVpn.text(Objects.requireNonNull(receiveNow(session))))
-                    .isEqualTo("urgent");
-        };
-        onOneServer(test);
-        onOtherNode(test);
-    }
-
-    @Test
     void aTakeWithALimitedSearchSeesAnotherThreadsSend() {
         onOtherNode(api -> {
             ConsumerSession session = consume(api);
@@ -369,45 +348,6 @@ class SendVisibilityTest {
                 assertThat(poll(session, timed)).isNotNull();
             }
         });
-    }
-
-    /** The client's next receive would queue behind that wait, and so never find the queue empty. */
-    @Test
-    void aDrainThatHasItsOneMessageDoesNotWaitForSends() {
-        BiConsumer<BrokerSpi, InMemoryVpnStore> test = (api, store) -> {
-            VpnSpi vpn = vpn(api).vpn();
-            storeBacklog(api, 1);
-            CountDownLatch delivered = new CountDownLatch(1);
-            ConsumerHandler handler = (ConsumerHandler) Proxy.newProxyInstance(
-                    ConsumerHandler.class.getClassLoader(),
-                    new Class<?>[] {ConsumerHandler.class},
-                    (self, method, arguments) -> {
-                        if (method.getName().equals("onDelivery")) {
-                            delivered.countDown();
-                        }
-                        return null;
-                    });
-            NetworkReceiver receiver = vpn.openRemoteConnection(task -> new Thread(task).start())
-                    .attach(vpn(api).bind(selecting("")), handler);
-            CountDownLatch written = new CountDownLatch(1);
-            store.onAppend(entry -> Latches.await(written));
-            try {
-                send(api, 1, message());
-                CompletableFuture<Integer> unusedCredit = new CompletableFuture<>();
-
-                receiver.addCredit(10);
-                Latches.await(delivered);
-                receiver.drainForOne(true, unusedCredit::complete);
-
-                assertThat(unusedCredit)
-                        .succeedsWithin(TestVpn.SOON.dividedBy(2))
-                        .isEqualTo(9);
-            } finally {
-                written.countDown();
-            }
-        };
-        onOneServer(test);
-        onOtherNode(test);
     }
 
     @Test

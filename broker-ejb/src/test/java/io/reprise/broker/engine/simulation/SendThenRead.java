@@ -3,11 +3,9 @@ package io.reprise.broker.engine.simulation;
 import static io.reprise.broker.engine.fixture.Consumers.takeNow;
 
 import io.reprise.broker.engine.fixture.Consumers;
-import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.SteadySender;
 import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.model.delivery.BindRequest;
-import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -20,17 +18,14 @@ import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Sends non-persistent messages to a queue of its own while the disk is slow, and reads on the same node at once. Every kind of reader
- * must see them all [LOG.md L5].
+ * must see them all. A later receive must see its own thread's sends, and a loop must end beside a steady sender [LOG.md L5].
  */
 record SendThenRead(int node, int messages, Reader reader) implements Step {
     private static final Duration SLOW_DISK = Duration.ofMillis(2);
@@ -42,8 +37,7 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
 
     private static final int QUEUES_IN_A_ROUND = 12;
 
-    private static final int MAX_WORKER_WAITS = 100;
-    private static final int MAX_SENT_BACK = 100;
+    private static final int OWN_ROUNDS = 3;
 
     enum Reader {
         POLL,
@@ -51,9 +45,8 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
         POLL_BESIDE_SENDER,
         BATCHES_BESIDE_SENDER,
         ROUNDS_BESIDE_SENDER,
-        WORKER_BESIDE_SENDER,
-        POLL_AND_SEND_BACK,
-        POLL_AND_HAND_BACK,
+        POLL_AFTER_EACH_SEND,
+        SHORT_RECEIVE_AFTER_EACH_SEND,
         BROWSER,
         STATISTICS,
         PURGE
@@ -73,8 +66,7 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
         TestClient client = world.connect(node, false);
         try (TemporaryEndpoint queue = client.createTemporary(new TemporaryRequest.Queue())) {
             Message message = messageTo(queue.name());
-            boolean mustEnd =
-                    reader.name().endsWith("BESIDE_SENDER") || reader.name().endsWith("BACK");
+            boolean mustEnd = reader.name().endsWith("BESIDE_SENDER");
             world.deployment.store().slowAppends(mustEnd ? SLOWER_DISK : SLOW_DISK);
             for (int i = 0; i < messages; i++) {
                 client.vpn().commit(WorkUnit.sending(message)).orThrow();
@@ -93,9 +85,8 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
             case POLL_BESIDE_SENDER -> pollBesideSender(client, queue, message, false);
             case BATCHES_BESIDE_SENDER -> pollBesideSender(client, queue, message, true);
             case ROUNDS_BESIDE_SENDER -> pollInRounds(client, queue);
-            case WORKER_BESIDE_SENDER -> pollBetweenSteps(client, queue, message);
-            case POLL_AND_SEND_BACK -> pollAndSendBack(client, queue, Runnable::run);
-            case POLL_AND_HAND_BACK -> pollAndSendBack(client, queue, task -> new Thread(task).start());
+            case POLL_AFTER_EACH_SEND -> receiveAfterEachSend(client, queue, message, Duration.ZERO);
+            case SHORT_RECEIVE_AFTER_EACH_SEND -> receiveAfterEachSend(client, queue, message, Duration.ofNanos(1));
             case BROWSER -> count(client.browse(EndpointKind.QUEUE, queue, "")::next);
             case STATISTICS ->
                 client.endpoints().endpointStatistics(EndpointKind.QUEUE, queue).totalMsgCount();
@@ -177,53 +168,17 @@ record SendThenRead(int node, int messages, Reader reader) implements Step {
         return seen.get();
     }
 
-    /** A worker must not wait for every single send of another thread, and must then still see several sends in a row. It acknowledges each message. */
-    private long pollBetweenSteps(TestClient client, String queue, Message message) {
+    /** Drains the queue, and then sends one message before each receive of the same consumer. */
+    private static long receiveAfterEachSend(TestClient client, String queue, Message message, Duration timeout) {
         try (ConsumerFlow flow = client.bind(new BindRequest(EndpointKind.QUEUE, queue, "reader"));
                 ConsumerSession session = flow.openSession()) {
-            long seen = count(() -> takeNow(session));
-            int waits = 0;
-            do {
-                Violation.check(waits++ < MAX_WORKER_WAITS, "work between polls", "each poll waited for its send");
-                sendOnOtherThread(client, message, 1);
-            } while (takeNow(session) != null);
-            InMemoryCluster.soon().until(() -> takeNow(session) != null);
-
-            sendOnOtherThread(client, message, 2);
-            Delivery first = takeNow(session);
-            if (first != null) {
-                client.vpn().commit(WorkUnit.acknowledging(first)).orThrow();
+            long seen = count(() -> session.take(timeout));
+            for (int round = 0; round < OWN_ROUNDS; round++) {
+                client.vpn().commit(WorkUnit.sending(message)).orThrow();
+                Violation.check(session.take(timeout) != null, "visibility of own sends", "round %d got null", round);
             }
-            return seen - (first == null || takeNow(session) == null ? 1 : 0);
+            return seen;
         }
-    }
-
-    /** The loop gets its own messages, and keeps sending a changed one back on the given thread. It must end. */
-    private long pollAndSendBack(TestClient client, String queue, Executor sender) {
-        try (ConsumerFlow flow = client.bind(new BindRequest(EndpointKind.QUEUE, queue, "reader"));
-                ConsumerSession session = flow.openSession()) {
-            int rounds = 0;
-            while (takeNow(session) != null) {
-                Violation.check(++rounds < MAX_SENT_BACK, "end of a loop of polls", "it got what it sent back");
-                if (rounds >= messages) {
-                    Message changed = messageTo(queue).withBody(new byte[rounds]);
-                    CompletableFuture.runAsync(
-                                    () -> client.vpn()
-                                            .commit(WorkUnit.sending(changed))
-                                            .orThrow(),
-                                    sender)
-                            .join();
-                }
-            }
-            return Math.min(rounds, messages);
-        }
-    }
-
-    private static void sendOnOtherThread(TestClient client, Message message, int times) {
-        CompletableFuture.runAsync(() -> IntStream.range(0, times)
-                        .forEach(i ->
-                                client.vpn().commit(WorkUnit.sending(message)).orThrow()))
-                .join();
     }
 
     private static Message messageTo(String queue) {

@@ -18,16 +18,23 @@ public final class WorkUnit {
     private final List<Delivery> acknowledgements = new ArrayList<>(1);
     private final List<SessionChange> sessionChanges = new ArrayList<>(0);
     private boolean answeredAtAdmission;
+    private SenderId sender = SenderId.NONE;
     private boolean unawaited;
     private boolean transacted;
     private @Nullable CommitTicket ticket;
 
     /**
-     * Returns a unit for a single send. A non-persistent message may be answered with {@link CommitOutcome.Admitted}
+     * Returns a unit for a single send of the calling thread. A non-persistent message may be answered with {@link CommitOutcome.Admitted}
      * before it is stored. Adding anything else to the unit disables that early answer.
      */
     public static WorkUnit sending(Message message) {
+        return sending(message, SenderId.ofCallingThread());
+    }
+
+    /** Like {@link #sending(Message)}, on behalf of another sender. */
+    public static WorkUnit sending(Message message, SenderId sender) {
         WorkUnit unit = publishing(message);
+        unit.sender = sender;
         unit.answeredAtAdmission = message.deliveryMode() == DeliveryMode.NON_PERSISTENT;
         return unit;
     }
@@ -60,7 +67,7 @@ public final class WorkUnit {
 
     /**
      * Declares that no client waits for this unit. If it publishes nothing, the broker may then hold it for up to 2 ms,
-     * so that it shares another unit's commit. If it is answered before it is stored, no receive waits for it. Its order and its outcome do not change.
+     * so that it shares another unit's commit. Its order and its outcome do not change.
      */
     public WorkUnit unawaited() {
         unawaited = true;
@@ -126,6 +133,7 @@ public final class WorkUnit {
         copy.acknowledgements.addAll(acknowledgements);
         copy.sessionChanges.addAll(sessionChanges);
         copy.answeredAtAdmission = answeredAtAdmission;
+        copy.sender = sender;
         copy.unawaited = unawaited;
         copy.transacted = transacted;
         copy.ticket = ticket;
@@ -150,6 +158,11 @@ public final class WorkUnit {
     /** Returns whether the unit may be answered once it has passed all checks, before it is stored. */
     public boolean isAnsweredAtAdmission() {
         return answeredAtAdmission;
+    }
+
+    /** Returns who made a {@linkplain #sending single send}. */
+    public SenderId sender() {
+        return sender;
     }
 
     public boolean isEmpty() {

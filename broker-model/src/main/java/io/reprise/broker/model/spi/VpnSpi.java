@@ -2,13 +2,15 @@ package io.reprise.broker.model.spi;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
+import io.reprise.broker.model.live.SubscriptionLifecycle;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.consumer.DeliverySettler;
+import io.reprise.broker.model.spi.consumer.DueSends;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
-import io.reprise.broker.model.spi.consumer.PollLoop;
+import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.MessageVpn;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -31,7 +33,7 @@ public interface VpnSpi extends MessageVpn, DeliverySettler {
 
     /**
      * Lets readers wait for a remote client's non-persistent send that is still to be submitted, because the client does not wait for the answer
-     * [LOG.md L5]. Call it in the order of the client's requests. Does not block, and has no effect on any other unit or on a node that does not own the VPN.
+     * [LOG.md L5]. Call it in the order of the client's requests. Does not block, and has no effect on any other unit.
      *
      * @return to be run once the unit has been submitted or dropped
      */
@@ -137,14 +139,12 @@ public interface VpnSpi extends MessageVpn, DeliverySettler {
     NetworkReceivers openRemoteConnection(Executor executor);
 
     /**
-     * Waits briefly until a live subscriber can poll the non-persistent messages that were sent before a receive began.
-     * Does nothing while the VPN is unavailable.
+     * Waits briefly until a live subscriber can poll the messages of the sends that its receive must see. Does nothing while the VPN is unavailable.
      *
-     * @param wanted whether the subscriber would get a message, which may lack its body. It runs on any thread
-     * @param startNanos see {@link io.reprise.broker.model.spi.consumer.Receive}
-     * @return false if the receive must return null, to end its loop
+     * @param subscription null if it is on another node
+     * @param selector empty for all messages
      */
-    boolean awaitSends(Predicate<Message> wanted, long startNanos, PollLoop loop);
+    void awaitSends(@Nullable SubscriptionLifecycle subscription, TopicFilter topic, String selector, DueSends due);
 
     /** Returns the store of large bodies, for a {@link BodyUpload}. May wait for the VPN to have an owner. */
     BodyStoreSpi bodies();

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.publish.Publisher;
+import io.reprise.broker.model.publish.SenderId;
 import io.reprise.broker.model.spi.QueuedPublisher;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.ConnectionEnd;
@@ -54,11 +55,16 @@ final class AmqpConnection {
     }
 
     void serve(Connection proton) {
-        proton.sessionOpenHandler(session -> session.closeHandler(this::onEnd).open())
+        proton.sessionOpenHandler(this::onBegin)
                 .senderOpenHandler(this::onConsumer)
                 .receiverOpenHandler(this::onProducer)
                 .closeHandler(closed -> commits.afterAll(this::onClose))
                 .open();
+    }
+
+    private void onBegin(Session session) {
+        session.setLinkedResource(SenderId.random());
+        session.closeHandler(this::onEnd).open();
     }
 
     private void onConsumer(Sender sender) {

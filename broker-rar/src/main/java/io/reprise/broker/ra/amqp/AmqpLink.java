@@ -2,6 +2,7 @@ package io.reprise.broker.ra.amqp;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.publish.SenderId;
 import io.reprise.broker.ra.amqp.message.Address;
 import io.reprise.broker.ra.wire.WireConnection;
 import org.apache.qpid.protonj2.engine.Link;
@@ -26,6 +27,11 @@ abstract class AmqpLink<L extends Link<L>> {
         this.connection = connection;
         this.proton = proton;
         wire = connection.transport().wire();
+    }
+
+    /** Returns the id of its session. A connection would not do, because Spring shares one between senders and pollers. */
+    final SenderId senderId() {
+        return proton.getSession().getLinkedResource();
     }
 
     /** Finds or creates what the client asks for, or throws a {@link BrokerException}. Runs on a worker thread. */

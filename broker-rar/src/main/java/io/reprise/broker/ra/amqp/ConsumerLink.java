@@ -93,7 +93,7 @@ final class ConsumerLink extends OutgoingLink implements ConsumerHandler {
 
     @Override
     void drain() {
-        receiver().drain(unusedCredit -> wire.execute(() -> drained(unusedCredit)));
+        receiver().drain(senderId(), unusedCredit -> wire.execute(() -> drained(unusedCredit)));
     }
 
     @Override

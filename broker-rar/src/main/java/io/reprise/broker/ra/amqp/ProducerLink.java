@@ -89,7 +89,7 @@ final class ProducerLink extends IncomingLink {
             return;
         }
         PendingOutcome commit = message.deliveryMode().isGuaranteed()
-                ? connection.publisher().submit(WorkUnit.sending(message))
+                ? connection.publisher().submit(WorkUnit.sending(message, senderId()))
                 : connection.publisher().publishDirect(message);
         connection.commits().track(commit, bytes, outcome -> {
             wire.release(bytes);

@@ -116,10 +116,6 @@ abstract class CoreConsumer {
                 : 0;
     }
 
-    final synchronized boolean hasQueuedMessages() {
-        return queuedBytes > 0;
-    }
-
     /** Any thread. */
     final boolean hasRoom() {
         return roomBytes() > 0;

@@ -41,15 +41,10 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
     private final List<Runnable> afterStream = new ArrayList<>(0);
     private boolean ignoresCredits;
     private boolean draining;
-    private boolean hasAcknowledgedSinceDrain;
-
-    /** The size of the smallest message that the client has acknowledged alone. */
-    private long acknowledgedAloneBytes = Long.MAX_VALUE;
-
     private boolean ended;
     private boolean lastFailureUncounted;
 
-    private record Sent(long token, int priority, long sizeBytes) {}
+    private record Sent(long token, int priority) {}
 
     QueueConsumer(CoreSession session, long id, SessionQueues.Bound<ConsumerFlow> bound) {
         super(session, id, bound.encoder());
@@ -91,17 +86,8 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
             drained();
         } else if (!draining) {
             draining = true;
-            boolean isAnswered = hasQueuedMessages() || hasCrossedADelivery();
-            hasAcknowledgedSinceDrain = false;
-            receiver().drainForOne(isAnswered, unused -> wire.execute(this::drained));
+            receiver().drain(unused -> wire.execute(this::drained));
         }
-    }
-
-    /** A client acknowledges once it has received a certain number of bytes. An open delivery of that size had not reached it when it asked. */
-    private boolean hasCrossedADelivery() {
-        return hasAcknowledgedSinceDrain
-                && !delivering.isEmpty()
-                && delivering.values().iterator().next().sizeBytes() >= acknowledgedAloneBytes;
     }
 
     private void drained() {
@@ -169,7 +155,7 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
     void sending(long deliveryId, OutgoingMessage outgoing) {
         streamedId = outgoing.isStreamed() ? deliveryId : NONE;
         if (!session.options.isPreAcknowledge()) {
-            delivering.put(deliveryId, new Sent(outgoing.token, outgoing.priority(), outgoing.sizeBytes()));
+            delivering.put(deliveryId, new Sent(outgoing.token, outgoing.priority()));
         }
         if (receiver().isLive() && delivering.size() > MAX_OPEN_LIVE) {
             delivering.remove(oldestDelivering());
@@ -231,16 +217,11 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
         if (!delivering.containsKey(deliveryId)) {
             return receiver().isLive();
         }
-        hasAcknowledgedSinceDrain = transaction == null;
         List<Long> ids = individual
                 ? List.of(deliveryId)
                 : delivering.keySet().stream().takeWhile(id -> id <= deliveryId).toList();
         for (long acknowledged : ids) {
-            Sent sent = Objects.requireNonNull(delivering.remove(acknowledged));
-            long token = sent.token();
-            if (ids.size() == 1) {
-                acknowledgedAloneBytes = Math.min(acknowledgedAloneBytes, sent.sizeBytes());
-            }
+            long token = Objects.requireNonNull(delivering.remove(acknowledged)).token();
             if (transaction == null && acknowledged == streamedId) {
                 afterStream.add(() -> acceptNow(token));
             } else if (transaction == null && awaited != null) {

@@ -9,11 +9,11 @@ import io.reprise.broker.model.spi.CoordinationSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.Receive;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -181,8 +181,8 @@ final class RebindingFlow implements ConsumerFlow {
         }
 
         @Override
-        public @Nullable Delivery takeNow(BooleanSupplier timedOut) {
-            return receiveFrom(current, session -> session.takeNow(timedOut));
+        public @Nullable Delivery takeNow(Receive receive) {
+            return receiveFrom(current, session -> session.takeNow(receive));
         }
 
         @Override

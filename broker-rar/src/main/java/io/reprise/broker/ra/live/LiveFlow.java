@@ -4,13 +4,13 @@ import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.Expiry;
-import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.live.SubscriptionLifecycle;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
-import io.reprise.broker.model.spi.consumer.PollLoop;
+import io.reprise.broker.model.spi.consumer.DueSends;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -19,9 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiPredicate;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class LiveFlow implements ConsumerFlow {
     private final InstantSource clock;
     private final LiveSource source;
-    private final BiPredicate<PollLoop, Long> awaitSends;
+    private final BiConsumer<SubscriptionLifecycle, DueSends> awaitSends;
     private final FailedChanges failedChanges;
     /** Lets one thread poll at a time, and guards the source and the released deliveries. */
     private final Object pollLock = new Object();
@@ -47,7 +46,7 @@ public final class LiveFlow implements ConsumerFlow {
 
     private LiveFlow(
             Function<Runnable, LiveSource> subscribe,
-            BiPredicate<PollLoop, Long> awaitSends,
+            BiConsumer<SubscriptionLifecycle, DueSends> awaitSends,
             FailedChanges failedChanges,
             InstantSource clock) {
         this.awaitSends = awaitSends;
@@ -79,9 +78,6 @@ public final class LiveFlow implements ConsumerFlow {
                     "'" + selector + "'",
                     "none, because " + LiveSubscriptionSpec.NO_SELECTOR);
         }
-        Predicate<Message> selects = vpn.selector(selector);
-        Predicate<Message> wanted =
-                sent -> !sent.topic().isQueueTopic() && topic.matches(sent.topic()) && selects.test(sent);
         return new LiveFlow(
                 ready -> {
                     LiveSubscriber subscriber = new LiveSubscriber(vpn, topic, clientName, resumePosition, ready);
@@ -89,7 +85,7 @@ public final class LiveFlow implements ConsumerFlow {
                             ? new MirrorSource(subscriber, spec, clock)
                             : new MessageSource(subscriber, spec, selector);
                 },
-                (loop, startNanos) -> vpn.awaitSends(wanted, startNanos, loop),
+                (subscription, due) -> vpn.awaitSends(subscription, topic, selector, due),
                 resumePosition.failedChanges,
                 clock);
     }
@@ -152,8 +148,10 @@ public final class LiveFlow implements ConsumerFlow {
     }
 
     /** See {@link VpnSpi#awaitSends}. */
-    boolean awaitSends(long startNanos, PollLoop loop) {
-        return isFinished() || awaitSends.test(loop, startNanos);
+    void awaitSends(DueSends due) {
+        if (!isFinished()) {
+            awaitSends.accept(source.subscription(), due);
+        }
     }
 
     /** Skips expired messages. */

@@ -3,18 +3,17 @@ package io.reprise.broker.ra.live;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
-import io.reprise.broker.model.spi.consumer.PollLoop;
+import io.reprise.broker.model.spi.consumer.DueSends;
 import io.reprise.broker.model.spi.consumer.Receive;
 import java.time.Duration;
 import java.util.List;
-import java.util.OptionalLong;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** One session of a live subscriber (a topic subscriber without a queue). Used by one thread at a time, but any thread may release. */
 final class LiveSession implements ConsumerSession {
     private final LiveFlow flow;
-    private final PollLoop pollLoop = new PollLoop();
+    private @Nullable DueSends due;
+
     /** The flow's signal count before the last take. */
     private long lastSignalCount;
 
@@ -29,17 +28,17 @@ final class LiveSession implements ConsumerSession {
     }
 
     @Override
-    public @Nullable Delivery takeNow(BooleanSupplier timedOut) {
-        OptionalLong start = Receive.startOf(timedOut);
+    public @Nullable Delivery takeNow(Receive receive) {
         Delivery taken = takeNext();
-        if (start.isEmpty()) {
+        if (receive.isPush()) {
             return taken;
         }
-        return pollLoop.took(start.getAsLong(), taken == null ? takeAfterSends(start.getAsLong()) : taken);
-    }
-
-    private @Nullable Delivery takeAfterSends(long startNanos) {
-        return flow.awaitSends(startNanos, pollLoop) ? takeNext() : null;
+        due = DueSends.of(receive, due);
+        if (taken != null || !receive.kind().mayReturnEmpty()) {
+            return taken;
+        }
+        flow.awaitSends(due);
+        return takeNext();
     }
 
     private @Nullable Delivery takeNext() {
@@ -47,23 +46,22 @@ final class LiveSession implements ConsumerSession {
         Delivery taken = flow.take();
         if (taken != null) {
             latest = taken;
-            pollLoop.received(taken);
         }
         return taken;
     }
 
     @Override
     public @Nullable Delivery take(Duration timeout) {
-        long startNanos = System.nanoTime();
-        long deadlineNanos = startNanos + timeout.toNanos();
+        Receive receive = isBean ? Receive.PUSH : Receive.timed();
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
         while (true) {
-            Delivery delivery = takeNext();
+            Delivery delivery = takeNow(receive.waiting());
             long leftNanos = deadlineNanos - System.nanoTime();
             if (delivery != null || flow.isFinished() || Thread.currentThread().isInterrupted()) {
-                return pollLoop.took(startNanos, delivery);
+                return delivery;
             }
             if (leftNanos <= 0) {
-                return isBean ? null : pollLoop.took(startNanos, takeAfterSends(startNanos));
+                return isBean ? null : takeNow(receive);
             }
             flow.await(lastSignalCount, Duration.ofNanos(leftNanos));
         }

@@ -16,6 +16,7 @@ import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.spi.consumer.Receive;
 import io.reprise.broker.model.spi.consumer.SynchronousReceiver;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
@@ -131,11 +132,11 @@ class LiveFlowTest {
         LiveMessage sent = new LiveMessage(brief, false, SubjectPosition.NONE, SubjectPosition.NONE, 1_000);
         live.stream().add(new LiveEvent.Received(LiveMessageType.UPDATE, sent, 3, OptionalLong.empty()));
         live.stream().update("b", 1);
-        session.apply(Objects.requireNonNull(session.takeNow(ConsumerSession.NO_TIME_OUT)), DeliveryAction.RELEASE);
+        session.apply(Objects.requireNonNull(session.takeNow(Receive.poll())), DeliveryAction.RELEASE);
 
         now = now.plusMillis(500);
 
-        LiveDelivery next = (LiveDelivery) Objects.requireNonNull(session.takeNow(ConsumerSession.NO_TIME_OUT));
+        LiveDelivery next = (LiveDelivery) Objects.requireNonNull(session.takeNow(Receive.poll()));
         assertThat(text(next)).isEqualTo("b");
         assertThat(next.discardedBefore()).isEqualTo(3);
     }
@@ -156,15 +157,15 @@ class LiveFlowTest {
     void idleSessionIsWokenWhenAMessageArrives() {
         ConsumerSession session = open("").openSession();
         List<String> woken = new ArrayList<>();
-        assertThat(session.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
+        assertThat(session.takeNow(Receive.poll())).isNull();
         session.whenAvailable(() -> woken.add("first"));
         assertThat(woken).isEmpty();
 
         live.stream().update("a", 1);
         assertThat(woken).containsExactly("first");
 
-        assertThat(text(session.takeNow(ConsumerSession.NO_TIME_OUT))).isEqualTo("a");
-        assertThat(session.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
+        assertThat(text(session.takeNow(Receive.poll()))).isEqualTo("a");
+        assertThat(session.takeNow(Receive.poll())).isNull();
         live.stream().update("b", 2);
         session.whenAvailable(() -> woken.add("at once"));
         assertThat(woken).containsExactly("first", "at once");
@@ -176,8 +177,8 @@ class LiveFlowTest {
         ConsumerSession firstSession = flow.openSession();
         ConsumerSession other = flow.openSession();
         List<String> woken = new ArrayList<>();
-        assertThat(firstSession.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
-        assertThat(other.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
+        assertThat(firstSession.takeNow(Receive.poll())).isNull();
+        assertThat(other.takeNow(Receive.poll())).isNull();
         firstSession.whenAvailable(() -> woken.add("one"));
         other.whenAvailable(() -> woken.add("other"));
 
@@ -193,15 +194,15 @@ class LiveFlowTest {
         live.stream().update("a", 1);
         live.stream().update("b", 2);
         live.stream().update("c", 3);
-        Delivery a = Objects.requireNonNull(session.takeNow(ConsumerSession.NO_TIME_OUT));
-        Delivery b = Objects.requireNonNull(session.takeNow(ConsumerSession.NO_TIME_OUT));
+        Delivery a = Objects.requireNonNull(session.takeNow(Receive.poll()));
+        Delivery b = Objects.requireNonNull(session.takeNow(Receive.poll()));
 
         session.apply(b, DeliveryAction.RELEASE);
         session.apply(a, DeliveryAction.RELEASE);
 
-        assertThat(text(session.takeNow(ConsumerSession.NO_TIME_OUT))).isEqualTo("a");
-        assertThat(text(session.takeNow(ConsumerSession.NO_TIME_OUT))).isEqualTo("b");
-        assertThat(text(session.takeNow(ConsumerSession.NO_TIME_OUT))).isEqualTo("c");
+        assertThat(text(session.takeNow(Receive.poll()))).isEqualTo("a");
+        assertThat(text(session.takeNow(Receive.poll()))).isEqualTo("b");
+        assertThat(text(session.takeNow(Receive.poll()))).isEqualTo("c");
     }
 
     @Test
@@ -223,10 +224,10 @@ class LiveFlowTest {
         live.stream().update("a", 1);
         live.stream().update("b", 2);
         live.stream().update("c", 3);
-        Delivery a = Objects.requireNonNull(session.takeNow(ConsumerSession.NO_TIME_OUT));
-        Delivery b = Objects.requireNonNull(session.takeNow(ConsumerSession.NO_TIME_OUT));
+        Delivery a = Objects.requireNonNull(session.takeNow(Receive.poll()));
+        Delivery b = Objects.requireNonNull(session.takeNow(Receive.poll()));
         session.present(b);
-        session.apply(Objects.requireNonNull(session.takeNow(ConsumerSession.NO_TIME_OUT)), DeliveryAction.RELEASE);
+        session.apply(Objects.requireNonNull(session.takeNow(Receive.poll())), DeliveryAction.RELEASE);
         flow.close();
 
         open("").close();
@@ -273,10 +274,10 @@ class LiveFlowTest {
         live.stream().update("a", 1);
         live.stream().update("b", 2);
         live.stream().end("too slow");
-        Objects.requireNonNull(firstSession.takeNow(ConsumerSession.NO_TIME_OUT));
-        Objects.requireNonNull(firstSession.takeNow(ConsumerSession.NO_TIME_OUT));
+        Objects.requireNonNull(firstSession.takeNow(Receive.poll()));
+        Objects.requireNonNull(firstSession.takeNow(Receive.poll()));
 
-        assertThat(flow.openSession().takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
+        assertThat(flow.openSession().takeNow(Receive.poll())).isNull();
 
         assertThat(lastStart()).isEqualTo(new LiveStart.AfterMessage(2));
         flow.close();
@@ -308,15 +309,15 @@ class LiveFlowTest {
         ConsumerSession session = flow.openSession();
         List<String> woken = new ArrayList<>();
         live.stream().update("a", 1);
-        assertThat(text(session.takeNow(ConsumerSession.NO_TIME_OUT))).isEqualTo("a");
-        assertThat(session.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
+        assertThat(text(session.takeNow(Receive.poll()))).isEqualTo("a");
+        assertThat(session.takeNow(Receive.poll())).isNull();
         session.whenAvailable(() -> woken.add("end"));
         live.refuseSubscriptions();
 
         live.stream().end("VPN steps down");
         assertThat(woken).containsExactly("end");
 
-        assertThat(session.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
+        assertThat(session.takeNow(Receive.poll())).isNull();
         assertThat(flow.end().orElseThrow().reason()).contains("VPN steps down").contains("not served");
         session.whenAvailable(() -> woken.add("at once"));
         assertThat(woken).containsExactly("end", "at once");
@@ -329,7 +330,7 @@ class LiveFlowTest {
 
         live.stream().end("refused");
 
-        assertThat(session.takeNow(ConsumerSession.NO_TIME_OUT)).isNull();
+        assertThat(session.takeNow(Receive.poll())).isNull();
         assertThat(flow.end().orElseThrow().reason()).isEqualTo("refused");
         assertThat(live.requests()).hasSize(1);
     }

@@ -76,6 +76,26 @@ class PollAfterUnansweredSendTest {
         assertThat(consumer.receiveNoWait()).isNotNull();
     }
 
+    /** A worker passes the direct messages on first, so the poll could reach the owner before the message. */
+    @ParameterizedTest
+    @CsvSource({"queue:jobs, queue:jobs", "news, news?topicDelivery=direct"})
+    void waitsForAMessageBehindDirectOnes(String target, String source) {
+        JMSContext context = connect(nodes);
+        JMSConsumer consumer = context.createConsumer(destination(context, source));
+
+        for (int round = 0; round < 30; round++) {
+            for (int i = 0; i < 20; i++) {
+                context.createProducer()
+                        .setDeliveryMode(DeliveryMode.NON_PERSISTENT)
+                        .setProperty("JMS_Reprise_DeliveryMode", "DIRECT")
+                        .send(context.createTopic("prices"), "direct");
+            }
+            send(context, target, 0);
+
+            assertThat(consumer.receiveNoWait()).as("round %d", round).isNotNull();
+        }
+    }
+
     @Test
     void doesNotWaitForAMessageThatItsSelectorRejects() {
         assertPollsWhileCommitsHang(nodes, "queue:jobs", "queue:jobs", "colour = 'red'", 0);

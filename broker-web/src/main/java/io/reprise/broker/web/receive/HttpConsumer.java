@@ -7,11 +7,13 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.publish.SenderId;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerHandler;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.model.spi.consumer.DeliverySettler;
 import io.reprise.broker.model.spi.consumer.Outcome;
+import io.reprise.broker.model.spi.consumer.Receive;
 import io.reprise.broker.model.spi.consumer.WaitPolicy;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
@@ -85,7 +87,13 @@ final class HttpConsumer implements ConsumerHandler {
                 flow.openSession(),
                 services.executor(),
                 this,
-                WaitPolicy.until(this::isOverdue, () -> hasPassedDeadline(receive -> true), () -> receiveStartNanos));
+                WaitPolicy.until(this::isOverdue, this::nextTake));
+    }
+
+    /** A publish over HTTP returns after its commit, so a receive has no sends of its own to wait for. */
+    private Receive nextTake() {
+        Receive.Kind kind = hasPassedDeadline(receive -> true) ? Receive.Kind.POLL : Receive.Kind.TIMED;
+        return new Receive(kind, SenderId.NONE, receiveStartNanos, Receive.NO_TIME_OUT);
     }
 
     ConsumerKey key() {

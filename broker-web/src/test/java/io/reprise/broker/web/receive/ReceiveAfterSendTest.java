@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A request sees the non-persistent messages whose sends have returned, also on a node that does not own the VPN. */
+/** A consumer sees the non-persistent messages whose sends have returned before its first request, also on a node that does not own the VPN. */
 class ReceiveAfterSendTest {
     private final InMemoryCluster cluster =
             InMemoryCluster.start(2, settings -> settings.withSendWait(Duration.ofDays(1)));
@@ -64,6 +64,20 @@ class ReceiveAfterSendTest {
         TestResponse response = ReceivingClient.of(server, "client", "{}").receive("{'max':10,'wait':'" + wait + "'}");
 
         assertThat(ReceivingClient.messages(response)).containsExactly("1=a", "2=b", "3=c");
+    }
+
+    @ParameterizedTest(name = "owner {0}")
+    @ValueSource(ints = {0, 1})
+    void aPollGetsItsClientsMessageInEveryRound(int owner) {
+        slowDownTheDisk(owner);
+        cluster.catalog().store(Broker.DEFAULT_VPN).slowAppends(Duration.ofMillis(1));
+        ReceivingClient client = ReceivingClient.of(server, "client", "{}");
+
+        for (int round = 1; round <= 200; round++) {
+            server.as("client").post("rest/v1/default/QUEUE/q", "m", "Solace-Delivery-Mode", "Non-Persistent");
+
+            assertThat(poll(client, 1)).containsExactly(round + "=m");
+        }
     }
 
     /** The sender sends about two messages during each commit, which is slow enough for one request each. */

@@ -20,6 +20,7 @@ import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.FlowDecorator;
 import io.reprise.broker.model.spi.consumer.PausePolicy;
 import io.reprise.broker.model.spi.consumer.ProbingFlow;
+import io.reprise.broker.model.spi.consumer.Receive;
 import io.reprise.broker.model.spi.transfer.SubscriberText;
 import io.reprise.broker.model.spi.transfer.Transfers;
 import io.reprise.broker.model.topic.TopicFilter;
@@ -89,7 +90,7 @@ record SchemaV24Data(SampleData data, BrokerSpi broker, Caller caller) {
         data.publish(message("paused/1", "mail"));
         try (ConsumerFlow flow = bindBean(broker, caller.vpnName())) {
             ConsumerSession session = flow.openSession();
-            var delivery = Objects.requireNonNull(session.takeNow(ConsumerSession.NO_TIME_OUT));
+            var delivery = Objects.requireNonNull(session.takeNow(Receive.poll()));
             session.present(delivery);
             probing(flow).markOutage(delivery.msgId(), "the mail server is down");
             data.vpn.fail(delivery).await().orThrow();

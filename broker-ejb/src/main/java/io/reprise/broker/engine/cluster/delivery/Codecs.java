@@ -19,6 +19,7 @@ import io.reprise.broker.model.spi.consumer.ConnectionEnd;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.spi.consumer.DeliveryEnding;
 import io.reprise.broker.model.spi.consumer.PausePolicy;
+import io.reprise.broker.model.spi.consumer.Receive;
 
 /** The encodings that both the consumer's node and the VPN's owner use. */
 final class Codecs {
@@ -39,6 +40,7 @@ final class Codecs {
     static final ValueCodec<PausePolicy> PAUSE_POLICY = ValueCodec.of(PausePolicy.class);
     static final ValueCodec<ConsumerPause> PAUSE = ValueCodec.of(ConsumerPause.class);
     static final DeliveryAction[] ACTIONS = DeliveryAction.values();
+    static final Receive.Kind[] RECEIVE_KINDS = Receive.Kind.values();
     static final byte[] EMPTY = {};
 
     private Codecs() {}

@@ -2,12 +2,12 @@ package io.reprise.broker.engine.cluster.delivery;
 
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.engine.deliver.BeanCommit;
-import io.reprise.broker.engine.deliver.Poller;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
+import io.reprise.broker.model.publish.SenderId;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.spi.consumer.Receive;
@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -54,17 +53,8 @@ final class HostedSession {
     private boolean prefetchOnAck;
     private boolean idleReported;
 
-    /** Whether the consumer goes on waiting after a drain, instead of reporting an empty endpoint to its application. */
-    private volatile boolean waits;
-
-    /** Whether the latest request has replaced an open wait. If it drains, the consumer's receive has timed out and asks once more. */
-    private volatile boolean isLastTake;
-
-    /** Whether a remote consumer had a message at its latest request, or has been sent one since. A drain then waits for no more sends. */
-    private volatile boolean isAnswered;
-
-    /** When the latest request arrived. */
-    private volatile long creditNanos;
+    /** What the latest request is for. */
+    private volatile Receive receive = Receive.PUSH;
 
     private record Sent(long sequence, long handle, int sizeBytes) {}
 
@@ -81,21 +71,19 @@ final class HostedSession {
     }
 
     synchronized void credit(WireReader frame) {
-        creditNanos = System.nanoTime();
         forgetPrepared();
         long taken = frame.readVarLong();
         confirm(taken);
-        boolean wasWaiting = sent < limit && !drain;
         limit = taken + frame.readVarInt();
-        setDrain(Codecs.FLAG.read(frame));
+        boolean drains = Codecs.FLAG.read(frame);
         prefetchOnAck = Codecs.FLAG.read(frame);
-        waits = Codecs.FLAG.read(frame);
-        isAnswered = waits && connection != null;
-        isLastTake = wasWaiting && !prefetchOnAck && connection == null;
-        BeanCommit.requestedOverLink(session, prefetchOnAck);
-        if (limit == taken && connection == null) {
-            Poller.spansSessions(session, flow.link());
+        Receive requested = Receive.begin(Codecs.constant(Codecs.RECEIVE_KINDS, frame), new SenderId(frame.readLong()));
+        // A remote consumer renews its credit during a drain, which is still the same receive.
+        if (connection == null || !drain || !drains) {
+            receive = requested;
         }
+        setDrain(drains);
+        BeanCommit.requestedOverLink(session, prefetchOnAck);
         resume();
     }
 
@@ -131,7 +119,7 @@ final class HostedSession {
     private void setDrain(boolean now) {
         drain = now;
         if (session instanceof RemoteSession remote) {
-            remote.request((int) Math.max(0, limit - sent), now);
+            remote.request((int) Math.max(0, limit - sent), now ? receive : Receive.PUSH);
         }
     }
 
@@ -183,7 +171,7 @@ final class HostedSession {
                     if (sent < limit && drain && connection == null) {
                         drained();
                     } else if (session instanceof RemoteSession remote) {
-                        remote.request(0, drain);
+                        remote.request(0, drain ? receive : Receive.PUSH);
                     }
                     return;
                 }
@@ -196,13 +184,12 @@ final class HostedSession {
     private boolean sendNext(long current, boolean draining) {
         Delivery next;
         try {
-            next = session.takeNow(timeOut(() -> current != generation, draining));
+            next = session.takeNow((draining ? receive : receive.waiting()).until(() -> current != generation));
         } catch (RuntimeException e) {
             ifCurrent(current, () -> readFailed(e));
             return false;
         }
         if (next != null) {
-            isAnswered = connection != null;
             send(next, current);
         } else if (flow.flow().end().isPresent()) {
             flow.reportIfEnded();
@@ -210,18 +197,6 @@ final class HostedSession {
             ifCurrent(current, draining ? this::drained : this::idle);
         }
         return next != null;
-    }
-
-    private BooleanSupplier timeOut(BooleanSupplier revoked, boolean draining) {
-        if (draining && isAnswered) {
-            return (ConsumerSession.Answered) revoked::getAsBoolean;
-        }
-        if (draining && !waits) {
-            return new Receive(creditNanos, (ConsumerSession.Poll) revoked::getAsBoolean);
-        }
-        return draining && isLastTake
-                ? new Receive(creditNanos, (ConsumerSession.LastTake) revoked::getAsBoolean)
-                : revoked;
     }
 
     private synchronized void ifCurrent(long current, Runnable action) {

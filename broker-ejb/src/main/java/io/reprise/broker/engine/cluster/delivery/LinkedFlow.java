@@ -28,23 +28,21 @@ final class LinkedFlow implements ConsumerFlow, CommittingFlow, ProbingFlow, Lin
     final long id;
     final boolean selective;
     final BindRequest request;
-    final OwnSends ownSends;
     private final Set<LinkedSession> sessions = ConcurrentHashMap.newKeySet();
     private volatile Optional<FlowEnd> end = Optional.empty();
     private volatile boolean closed;
     private volatile Optional<ConsumerPause> pause = Optional.empty();
     private volatile @Nullable Runnable onPauseChange;
 
-    private LinkedFlow(LinkedOwner owner, Caller caller, BindRequest request) {
+    private LinkedFlow(LinkedOwner owner, BindRequest request) {
         this.request = request;
         this.selective = !request.selector().isBlank();
         this.owner = owner;
         id = owner.nextId();
-        ownSends = new OwnSends(this, caller);
     }
 
     static ConsumerFlow bind(LinkedOwner owner, Caller caller, BindRequest request) {
-        LinkedFlow flow = new LinkedFlow(owner, caller, request);
+        LinkedFlow flow = new LinkedFlow(owner, request);
         owner.open(Codecs.BIND
                 .at(owner.link().negotiatedLevel())
                 .write(CallerCodec.write(Command.BIND.to(flow.id), caller), request));

@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 /** The delivery service at the consumer's node: sends {@link Command}s to the VPN's owner, and passes its notices on. Thread-safe. */
 final class LinkedOwner implements LinkHandler {
     final InstantSource clock;
-    final PollingThreads pollingThreads = new PollingThreads();
     private final Link link;
     private final AtomicLong ids = new AtomicLong();
     private final AtomicLong tokens = new AtomicLong(DeliveryTokens.reserveRange());

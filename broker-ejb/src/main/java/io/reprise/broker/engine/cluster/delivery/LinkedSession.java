@@ -17,9 +17,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,35 +45,31 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     /** The notice that the last receive found. A remote consumer keeps {@code DRAINED} until credit is withdrawn. */
     private @Nullable Notice lastNotice;
 
-    /** Whether the inbox was dropped while the consumer was not waiting. It must run once more, because its credit went with the inbox. */
-    private boolean missedDrop;
+    /** Whether the consumer must run once more to grant its credit, and was not waiting when that became necessary. */
+    private boolean missedWakeUp;
+
+    // A remote consumer's latest drain, and when it may go to the owner.
+    private @Nullable Receive latestDrain;
+    private CompletableFuture<Boolean> sendsOnLink = CompletableFuture.completedFuture(true);
 
     private @Nullable Runnable wakeUp;
     private @Nullable Runnable onClosed;
     private Request request = Request.NONE;
     private boolean prefetchOnAck;
-    private volatile boolean isBean;
-
-    /** Whether the owner has been told that the receiving thread also polls in other sessions. */
-    private boolean spansSessions;
+    private boolean isBean;
 
     /** Whether the owner has answered the latest poll. */
     private boolean isAnswered;
 
-    /** That of the message which the latest receive got. Used only by the receiving thread. */
-    private @Nullable String latestMessageId;
-
     private long latestToken;
 
-    /** False if the latest take was a {@link Poll}. */
-    private boolean waits;
+    /** What an in-process consumer's requests are for. */
+    private Receive receive = Receive.PUSH;
 
     /** How many messages the latest request asked for, and how many of them have been taken. */
     private int requested;
 
     private int takenCount;
-    /** The start of the {@link Receive} that got the latest message. Used only by the receiving thread. */
-    private OptionalLong servedReceive = OptionalLong.empty();
 
     private int batchSize;
     private int previousBatchSize;
@@ -105,21 +100,29 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     }
 
     @Override
-    public void request(int credit, boolean drain) {
-        request(credit, drain, false);
-    }
-
-    @Override
-    public void requestRestOfDrain(int credit) {
-        request(credit, true, true);
-    }
-
-    private synchronized void request(int credit, boolean drain, boolean isAnswered) {
+    public synchronized void request(int credit, Receive purpose) {
+        boolean drain = purpose.isPoll();
         if (credit == 0) {
             withdraw();
-        } else if (!isEnded() && lastNotice != Notice.DRAINED && !inbox.hasGranted(credit, drain)) {
-            inbox.grant(credit, drain, false, isAnswered);
+        } else if (!isEnded()
+                && lastNotice != Notice.DRAINED
+                && !inbox.hasGranted(credit, drain)
+                && !(drain && mustFollowSends(purpose))) {
+            inbox.grant(credit, drain, false, purpose);
         }
+    }
+
+    /** Returns whether a drain would overtake its session's sends. The consumer then runs again when they are on the link. */
+    private boolean mustFollowSends(Receive drain) {
+        if (!drain.equals(latestDrain)) {
+            latestDrain = drain;
+            sendsOnLink = SendBarrier.of(owner.link()).whenOnLink(drain.sender());
+            if (!sendsOnLink.isDone()) {
+                var unused = sendsOnLink.thenRunAsync(this::runAgain, owner::execute);
+                return true;
+            }
+        }
+        return !sendsOnLink.isDone();
     }
 
     @Override
@@ -134,7 +137,13 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
                 return;
             }
             withdraw();
-            missedDrop = wakeUp == null;
+        }
+        runAgain();
+    }
+
+    private void runAgain() {
+        synchronized (this) {
+            missedWakeUp = wakeUp == null;
         }
         wake();
     }
@@ -146,91 +155,18 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         return true;
     }
 
-    /** The owner makes a {@link Poll} wait for the sends that precede it. The takes that complete a batch are sent as polls too. */
-    @Override
-    public @Nullable Delivery takeNow(BooleanSupplier timedOut) {
-        OptionalLong start = remote ? OptionalLong.empty() : Receive.startOf(timedOut);
-        if (start.isEmpty()) {
-            return takeNow(timedOut, false);
-        }
-        reportIfThreadSpansSessions();
-        boolean polls = Receive.isPoll(timedOut) || start.equals(servedReceive);
-        Delivery next = takeNow(timedOut, polls);
-        if (next == null && !polls && Receive.isLast(timedOut)) {
-            next = takeLastIfAnswered();
-        }
-        if (next == null && hasWaitedForOwnSends(start.getAsLong())) {
-            next = takeNow(timedOut, false);
-        }
-        if (next != null) {
-            servedReceive = start;
-        }
-        return received(next);
-    }
-
-    private @Nullable Delivery takeLastIfAnswered() {
-        long sendWaitNanos = sendWaitNanos();
-        synchronized (this) {
-            return sendWaitNanos > 0 && isAnswered ? takeLast(sendWaitNanos) : null;
-        }
-    }
-
-    /** Returns how long the owner may make this session wait for this node's sends. A bean only lingers, and waits for none. */
-    private long sendWaitNanos() {
-        return isBean ? 0 : SendBarrier.of(owner.link()).waitAtOwner().toNanos();
-    }
-
-    /** Call it without the monitor. An owner that has not answered is not asked again. */
-    private boolean hasWaitedForOwnSends(long startNanos) {
-        synchronized (this) {
-            if (!isClientThread()
-                    || !isAnswered
-                    || isEnded()
-                    || Thread.currentThread().isInterrupted()) {
-                return false;
-            }
-        }
-        return flow.ownSends.await(startNanos, latestMessageId);
-    }
-
-    private @Nullable Delivery received(@Nullable Delivery taken) {
-        if (taken != null) {
-            latestMessageId = taken.message().messageId();
-        }
-        if (isClientThread()) {
-            SendBarrier.of(owner.link()).sendBacks().received(flow.request.endpointName(), taken);
-        }
-        return taken;
-    }
-
-    /** Beans and HTTP consumers take on threads of the server. */
-    private boolean isClientThread() {
-        return !remote && !isBean && !flow.request.overHttp();
-    }
-
-    /** A credit of zero tells the owner so, and has no other effect. */
-    private synchronized void reportIfThreadSpansSessions() {
-        if (isClientThread()
-                && owner.pollingThreads.spansSessions(flow.request)
-                && !spansSessions
-                && request == Request.NONE
-                && !isEnded()) {
-            spansSessions = true;
-            inbox.grant(0, false, false, false);
-        }
-    }
-
     /** After a time-out the poll stays open, and its answer wakes the consumer. */
-    private synchronized @Nullable Delivery takeNow(BooleanSupplier timedOut, boolean polls) {
+    @Override
+    public synchronized @Nullable Delivery takeNow(Receive purpose) {
         if (remote) {
             return lastNotice == Notice.DRAINED ? null : next();
         }
-        waits = !polls;
+        receive = purpose;
         while (flow.selective
-                && timedOut != NO_TIME_OUT
+                && purpose.timedOut() != Receive.NO_TIME_OUT
                 && !isEnded()
                 && !awaitArrival(Request.POLL, System.nanoTime() + TIMEOUT_CHECK_NANOS)) {
-            if (timedOut.getAsBoolean() || Thread.currentThread().isInterrupted()) {
+            if (purpose.timedOut().getAsBoolean() || Thread.currentThread().isInterrupted()) {
                 return null;
             }
         }
@@ -255,21 +191,15 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         return false;
     }
 
+    /** After a time-out the owner is asked once more, and then waits for the sends that are due. A bean only lingers, and waits for none. */
     @Override
-    public @Nullable Delivery take(Duration timeout) {
-        long startNanos = System.nanoTime();
-        reportIfThreadSpansSessions();
-        Delivery next = takeFromOwner(timeout, sendWaitNanos());
-        if (next == null && hasWaitedForOwnSends(startNanos)) {
-            next = takeFromOwner(Duration.ofNanos(1), 0);
-        }
-        return received(next);
-    }
-
-    /** The owner knows which sends concern the endpoint. After a time-out it is asked once more, if this node has sent lately. */
-    private synchronized @Nullable Delivery takeFromOwner(Duration timeout, long sendWaitNanos) {
+    public synchronized @Nullable Delivery take(Duration timeout) {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
-        waits = !timeout.isZero();
+        long sendWaitNanos =
+                isBean ? 0 : SendBarrier.of(owner.link()).waitAtOwner().toNanos();
+        boolean waits = !timeout.isZero();
+        Receive timed = isBean ? Receive.PUSH : Receive.timed();
+        receive = waits ? timed.waiting() : Receive.poll();
         long pollNanos = Math.max(MIN_POLL_NANOS, waits ? timeout.toNanos() : sendWaitNanos);
         if (!prefetchOnAck) {
             awaitArrival(Request.POLL, System.nanoTime() + pollNanos);
@@ -278,21 +208,14 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         while (next == null && awaitArrival(Request.WAIT, deadlineNanos)) {
             next = next();
         }
-        if (next == null && isAnswered && waits && sendWaitNanos > timeout.toNanos()) {
-            next = takeLast(sendWaitNanos);
+        if (next == null && isAnswered && waits && sendWaitNanos > Math.max(0, timeout.toNanos())) {
+            receive = timed;
+            next = awaitArrival(Request.POLL, System.nanoTime() + sendWaitNanos) ? next() : null;
         }
         if (next == null && !prefetchOnAck && wakeUp == null) {
             withdraw();
         }
         return next;
-    }
-
-    /** The owner knows a {@link LastTake} by a poll that replaces an open wait. */
-    private @Nullable Delivery takeLast(long limitNanos) {
-        if (inbox.isEmpty() && !isEnded()) {
-            requestMessages(Request.WAIT, 1);
-        }
-        return awaitArrival(Request.POLL, System.nanoTime() + limitNanos) ? next() : null;
     }
 
     private boolean awaitArrival(Request wanted, long deadlineNanos) {
@@ -319,7 +242,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
             request = wanted;
             requested = messages;
             takenCount = 0;
-            inbox.grant(messages, wanted == Request.POLL, prefetchOnAck, waits);
+            inbox.grant(messages, wanted == Request.POLL, prefetchOnAck, receive);
         }
     }
 
@@ -389,7 +312,7 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     /** Fetches as many messages at once as the batch is likely to take. The next batch uses any that are left. */
     @Override
     public synchronized @Nullable Delivery extendBatch(Delivery previous) {
-        waits = true;
+        receive = Receive.PUSH;
         DeliveryCopy last = unsettled.get(previous.token());
         int likely = previousBatchSize > batchSize ? previousBatchSize - batchSize : batchSize;
         Delivery next = remote || last == null || last.needsDeliveryMark() ? null : poll(prefetchOnAck ? likely : 1);
@@ -478,12 +401,12 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
     @Override
     public void whenAvailable(Runnable callback) {
         synchronized (this) {
-            if (!isEnded() && inbox.isEmpty() && !missedDrop) {
+            if (!isEnded() && inbox.isEmpty() && !missedWakeUp) {
                 wakeUp = callback;
                 renewWait();
                 return;
             }
-            missedDrop = false;
+            missedWakeUp = false;
         }
         run(callback);
     }

@@ -1,9 +1,9 @@
 package io.reprise.broker.engine.cluster.delivery;
 
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
+import io.reprise.broker.model.spi.consumer.Receive;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -81,22 +81,17 @@ final class SessionInbox {
      *
      * @param drain whether the credit lapses when no message is available
      * @param prefetchOnAck whether the acknowledgement of the latest delivery implies one credit
-     * @param waits whether the consumer goes on waiting after a drain, which must then not end the pause after a failure
+     * @param receive what the owner's takes are for
      */
-    void grant(int messages, boolean drain, boolean prefetchOnAck, boolean waits) {
+    void grant(int messages, boolean drain, boolean prefetchOnAck, Receive receive) {
         grantedAfter = taken;
         grantedMessages = messages;
         grantedDrain = drain;
         highestLimit = Math.max(highestLimit, taken + messages);
         WireWriter command = Command.CREDIT.to(sessionId).writeVarLong(taken).writeVarInt(messages);
         Codecs.FLAG.write(Codecs.FLAG.write(command, drain), prefetchOnAck);
-        writeWaits(command, waits);
-        owner.send(command);
-    }
-
-    @SinceLevel(2)
-    private static void writeWaits(WireWriter command, boolean waits) {
-        Codecs.FLAG.write(command, waits);
+        owner.send(command.writeByte(receive.kind().ordinal())
+                .writeLong(receive.sender().value()));
     }
 
     /** Whether the owner already knows this credit, and how many deliveries were taken. */

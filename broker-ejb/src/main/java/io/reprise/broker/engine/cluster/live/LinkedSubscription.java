@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A subscription without a queue, served by another node. */
 final class LinkedSubscription implements LiveSubscription {
-    private final LinkedStream<LiveEvent, Long> stream;
+    final LinkedStream<LiveEvent, Long> stream;
 
     /** Discard counts that arrived on expired messages, to be reported with the next message. Used only by the polling thread. */
     private long discarded;

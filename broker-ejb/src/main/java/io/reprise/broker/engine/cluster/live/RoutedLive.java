@@ -12,6 +12,7 @@ import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.live.LiveTap;
 import io.reprise.broker.model.live.MirrorRequest;
 import io.reprise.broker.model.live.MirrorSubscription;
+import io.reprise.broker.model.live.SubscriptionLifecycle;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.publish.PendingOutcome;
@@ -40,6 +41,15 @@ public record RoutedLive(
         ClientIdentity client = caller.client();
         VpnSpi vpn = client == null ? local.vpn(caller.vpnName()) : local.vpn(caller.vpnName(), client);
         return (clientName == null ? vpn : vpn.named(clientName)).live();
+    }
+
+    /** Makes the subscription's next poll ask the owner, whose signal may still be on its way. */
+    public static void expectEvents(@Nullable SubscriptionLifecycle subscription) {
+        if (subscription instanceof LinkedSubscription linked) {
+            linked.stream.expectEvents();
+        } else if (subscription instanceof LinkedMirror mirror) {
+            mirror.stream().expectEvents();
+        }
     }
 
     private LiveSubjects local() {

@@ -10,14 +10,13 @@ import io.reprise.broker.engine.cluster.live.RoutedLive;
 import io.reprise.broker.engine.cluster.send.SendRequest;
 import io.reprise.broker.engine.cluster.send.SlotExchange;
 import io.reprise.broker.engine.cluster.send.Step;
-import io.reprise.broker.engine.deliver.Poller;
-import io.reprise.broker.engine.deliver.SendKind;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.live.LiveSubjects;
+import io.reprise.broker.model.live.SubscriptionLifecycle;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.WireReader;
@@ -29,15 +28,15 @@ import io.reprise.broker.model.spi.BodyStoreSpi;
 import io.reprise.broker.model.spi.BodyUpload;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.consumer.DueSends;
 import io.reprise.broker.model.spi.consumer.NetworkReceivers;
-import io.reprise.broker.model.spi.consumer.PollLoop;
+import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
 
@@ -69,22 +68,9 @@ record RoutedVpn(
 
     @Override
     public PendingOutcome submit(WorkUnit unit) {
-        Supplier<SendKind> kind = classify(unit);
         return withUploads(
-                kind.get() == SendKind.SENT_BACK
-                        ? unit.withPublishes(unit.publishes()).unawaited()
-                        : unit,
-                whole ->
-                        vpn.sends().submit(new SendRequest(Step.COMMIT, caller, clientName, null, whole), local, kind));
-    }
-
-    /** The owner does this for its own threads and for all remote clients. */
-    private Supplier<SendKind> classify(WorkUnit unit) {
-        return unit.isAnsweredAtAdmission() && vpn.route().target() instanceof Target.Remote owner
-                ? SendBarrier.of(owner.link())
-                        .sendBacks()
-                        .classifyIfOfThread(unit.publishes().get(0))
-                : () -> SendKind.ORDINARY;
+                unit,
+                whole -> vpn.sends().submit(new SendRequest(Step.COMMIT, caller, clientName, null, whole), local));
     }
 
     /** A send to another node goes at once if it can, so that its client's next poll follows it on the link. */
@@ -101,7 +87,9 @@ record RoutedVpn(
 
     @Override
     public Runnable expect(WorkUnit unit) {
-        return vpn.route().target() instanceof Target.Local ? local.expect(unit) : () -> {};
+        return vpn.route().target() instanceof Target.Remote owner
+                ? SendBarrier.of(owner.link()).expect(unit.sender())
+                : local.expect(unit);
     }
 
     /** Uploads large bodies first, so that a request carries only references to them. */
@@ -264,13 +252,18 @@ record RoutedVpn(
     }
 
     @Override
-    public boolean awaitSends(Predicate<Message> wanted, long startNanos, PollLoop loop) {
-        if (!(vpn.route().target() instanceof Target.Remote owner)) {
-            return local.awaitSends(wanted, startNanos, loop);
+    public void awaitSends(
+            @Nullable SubscriptionLifecycle subscription, TopicFilter topic, String selector, DueSends due) {
+        if (vpn.route().target() instanceof Target.Remote owner) {
+            SendBarrier barrier = SendBarrier.of(owner.link());
+            barrier.whenOnLink(due.sender()).join();
+            VpnCall call = new VpnCall.AwaitSends(topic, selector, due.sender(), System.nanoTime() - due.firstNanos());
+            if (VpnCalls.sendBriefly(owner.link(), caller, call, barrier.waitAtOwner())) {
+                RoutedLive.expectEvents(subscription);
+            }
+        } else {
+            local.awaitSends(subscription, topic, selector, due);
         }
-        Poller poller = Poller.live(loop, Objects.requireNonNullElse(clientName, ""));
-        return SendBarrier.of(owner.link())
-                .awaitForReceive(startNanos, send -> wanted.test(send.message()), loop, poller);
     }
 
     @Override

@@ -6,6 +6,9 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.SenderId;
+import io.reprise.broker.model.spi.consumer.DueSends;
+import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
 import java.util.List;
@@ -65,6 +68,21 @@ sealed interface VpnCall {
         @Override
         public byte[] run(ClusterEngine engine, Caller caller) {
             engine.connection(caller).requireAvailable();
+            return new byte[0];
+        }
+    }
+
+    /**
+     * Waits until a live subscriber can fetch the messages of its {@link DueSends}.
+     *
+     * @param sinceFirstNanos the time since the consumer's first receive began, because the nodes' clocks differ
+     */
+    record AwaitSends(TopicFilter topic, String selector, SenderId sender, long sinceFirstNanos) implements VpnCall {
+        @Override
+        public byte[] run(ClusterEngine engine, Caller caller) {
+            long nowNanos = System.nanoTime();
+            engine.connection(caller)
+                    .awaitSends(null, topic, selector, new DueSends(sender, nowNanos, nowNanos - sinceFirstNanos));
             return new byte[0];
         }
     }

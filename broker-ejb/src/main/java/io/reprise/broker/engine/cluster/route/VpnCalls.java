@@ -16,6 +16,8 @@ import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.work.Uninterruptibly;
+import java.time.Duration;
 
 /** Carries {@link VpnCall}s to the owner. */
 record VpnCalls(ClusterEngine engine) implements LinkService {
@@ -27,16 +29,24 @@ record VpnCalls(ClusterEngine engine) implements LinkService {
 
     static WireReader send(Link link, Caller caller, VpnCall call) {
         try {
-            return link.call(
-                    ServiceId.VPN,
-                    CALLS.at(link.formatLevel())
-                            .write(CallerCodec.write(new WireWriter(96), caller), call)
-                            .toByteArray());
+            return link.call(ServiceId.VPN, encode(link, caller, call));
         } catch (BrokerException e) {
             // Only a deletion changes anything. The other calls can be repeated.
             boolean repeatable = e.code() == ErrorCode.OUTCOME_UNKNOWN && !(call instanceof VpnCall.Delete);
             throw repeatable ? new NotExecutedException(String.valueOf(e.getMessage())) : e;
         }
+    }
+
+    /** Makes a call whose result does not matter, and returns whether it has ended within the limit. A limit of zero omits it. */
+    static boolean sendBriefly(Link link, Caller caller, VpnCall call, Duration limit) {
+        return !limit.isZero()
+                && Uninterruptibly.awaitDone(link.request(ServiceId.VPN, encode(link, caller, call)), limit.toNanos());
+    }
+
+    private static byte[] encode(Link link, Caller caller, VpnCall call) {
+        return CALLS.at(link.formatLevel())
+                .write(CallerCodec.write(new WireWriter(96), caller), call)
+                .toByteArray();
     }
 
     @Override
@@ -51,7 +61,9 @@ record VpnCalls(ClusterEngine engine) implements LinkService {
             public void requested(WireReader frame, Reply reply) {
                 Caller caller = CallerCodec.read(frame, link);
                 VpnCall call = CALLS.read(frame);
-                if (call instanceof VpnCall.Delete || call instanceof VpnCall.Recover) {
+                if (call instanceof VpnCall.Delete
+                        || call instanceof VpnCall.Recover
+                        || call instanceof VpnCall.AwaitSends) {
                     reply.answerFromWorker(() -> call.run(engine, caller));
                 } else {
                     reply.answer(call.run(engine, caller));

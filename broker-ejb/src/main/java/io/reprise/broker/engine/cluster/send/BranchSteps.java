@@ -1,7 +1,6 @@
 package io.reprise.broker.engine.cluster.send;
 
 import io.reprise.broker.engine.cluster.link.OwnerRoute;
-import io.reprise.broker.engine.deliver.SendKind;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
@@ -42,7 +41,7 @@ public final class BranchSteps {
         BranchId branch = Objects.requireNonNull(request.branch());
         boolean prepares = request.step() == Step.PREPARE;
         boolean knownPrepared = !prepares && preparedHere.remove(branch);
-        PendingSend step = new PendingSend(request, local, List.of(), () -> SendKind.ORDINARY);
+        PendingSend step = new PendingSend(request, local, List.of());
         sends.submit(request, local).whenSettled(Runnable::run, outcome -> {
             if (prepares && outcome instanceof Stored) {
                 preparedHere.add(branch);

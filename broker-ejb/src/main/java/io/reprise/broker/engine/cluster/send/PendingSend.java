@@ -6,7 +6,6 @@ import io.reprise.broker.engine.cluster.NotExecutedException;
 import io.reprise.broker.engine.cluster.ServiceId;
 import io.reprise.broker.engine.cluster.link.OwnerRoute;
 import io.reprise.broker.engine.cluster.link.Target;
-import io.reprise.broker.engine.deliver.SendKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A request at its sender's node, and its outcome. {@link SendQueue} enforces its time limit. Thread-safe. */
@@ -28,18 +26,15 @@ final class PendingSend implements PendingOutcome {
 
     final SendRequest request;
     final long createdNanos = System.nanoTime();
-    private final Thread sender = Thread.currentThread();
     private final VpnSpi local;
     private final List<LinkedDelivery> acknowledged;
-    private final Supplier<SendKind> kind;
     private final CompletableFuture<CommitOutcome> outcome = new CompletableFuture<>();
 
     /** @param local the sender's connection to this node's engine */
-    PendingSend(SendRequest request, VpnSpi local, List<LinkedDelivery> acknowledged, Supplier<SendKind> kind) {
+    PendingSend(SendRequest request, VpnSpi local, List<LinkedDelivery> acknowledged) {
         this.request = request;
         this.local = local;
         this.acknowledged = acknowledged;
-        this.kind = kind;
     }
 
     /** Sends the request. The listener receives its outcome, or null if the owner departed without executing it. */
@@ -65,11 +60,13 @@ final class PendingSend implements PendingOutcome {
     }
 
     private CompletableFuture<CommitOutcome> sendOver(Link link) {
-        CompletableFuture<CommitOutcome> answer =
-                link.request(ServiceId.SEND, request.encode(link, acknowledged)).thenApply(request::readAnswer);
-        return request.unit().isAnsweredAtAdmission()
-                ? link.handler(AdmittedSends.class).track(request, sender, kind, answer)
-                : answer;
+        return link.request(ServiceId.SEND, request.encode(link, acknowledged)).thenApply(frame -> {
+            CommitOutcome answer = request.readAnswer(frame);
+            if (answer instanceof CommitOutcome.Admitted) {
+                link.handler(AdmittedSends.class).admitted();
+            }
+            return answer;
+        });
     }
 
     private static @Nullable CommitOutcome outcomeOf(@Nullable Throwable failure) {

@@ -3,7 +3,6 @@ package io.reprise.broker.engine.cluster.send;
 import io.reprise.broker.engine.cluster.LinkedDelivery;
 import io.reprise.broker.engine.cluster.link.OwnerRoute;
 import io.reprise.broker.engine.cluster.link.Target;
-import io.reprise.broker.engine.deliver.SendKind;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -30,7 +29,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -76,11 +74,6 @@ public final class SendQueue {
      * @param local the sender's connection to this node's engine
      */
     public PendingOutcome submit(SendRequest request, VpnSpi local) {
-        return submit(request, local, () -> SendKind.ORDINARY);
-    }
-
-    /** @param kind that of a non-persistent send, as far as this node knows it */
-    public PendingOutcome submit(SendRequest request, VpnSpi local, Supplier<SendKind> kind) {
         List<LinkedDelivery> linked = new ArrayList<>(0);
         boolean anyLocal = false;
         for (Delivery delivery : request.unit().acknowledgements()) {
@@ -90,7 +83,7 @@ public final class SendQueue {
                 anyLocal |= delivery.token() != Delivery.NO_TOKEN;
             }
         }
-        PendingSend send = new PendingSend(request, local, linked, kind);
+        PendingSend send = new PendingSend(request, local, linked);
         if (anyLocal || !linked.isEmpty()) {
             sendTo(originOf(linked, anyLocal), send);
         } else {
@@ -101,7 +94,7 @@ public final class SendQueue {
 
     /** Like {@link #submit}, for a request without acknowledgements. Returns null, without any effect, unless it can go to another node at once. */
     public @Nullable PendingOutcome trySubmit(SendRequest request, VpnSpi local) {
-        PendingSend send = new PendingSend(request, local, List.of(), () -> SendKind.ORDINARY);
+        PendingSend send = new PendingSend(request, local, List.of());
         Queued queued;
         Target owner;
         synchronized (this) {

@@ -15,6 +15,7 @@ import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitTicket;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.publish.SenderId;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.session.SessionChange;
 import io.reprise.broker.model.spi.VpnSpi;
@@ -117,6 +118,9 @@ public record SendRequest(
         TEXT.writeNullable(out, clientName);
         BRANCH.writeNullable(out, branch);
         MESSAGES.write(out, unit.publishes()).writeByte(unit.isAnsweredAtAdmission() ? 1 : 0);
+        if (unit.isAnsweredAtAdmission()) {
+            out.writeLong(unit.sender().value());
+        }
         CHANGES.write(out, unit.sessionChanges()).writeVarInt(acknowledged.size());
         acknowledged.forEach(delivery -> out.writeVarLong(delivery.handle()));
         TICKET.writeNullable(out, unit.ticket());
@@ -144,7 +148,8 @@ public record SendRequest(
     private static WorkUnit readUnit(WireReader in, LongFunction<Delivery> deliveries) {
         List<Message> messages = MESSAGES.read(in);
         boolean answeredAtAdmission = in.readByte() == 1;
-        WorkUnit unit = answeredAtAdmission ? WorkUnit.sending(messages.get(0)) : new WorkUnit();
+        WorkUnit unit =
+                answeredAtAdmission ? WorkUnit.sending(messages.get(0), new SenderId(in.readLong())) : new WorkUnit();
         if (!answeredAtAdmission) {
             messages.forEach(unit::publish);
         }

@@ -20,6 +20,7 @@ import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.Receive;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -70,7 +71,7 @@ class DeliveryPauseTest extends RestorePointFixture {
         broker.vpn().commitPrepared(BRANCH).orThrow();
 
         assertDrainsOnlyAfter(pause(), () -> {
-            bean.takeNow(() -> false);
+            bean.takeNow(Receive.PUSH);
             bean.whenAvailable(() -> {});
         });
     }

@@ -3,7 +3,6 @@ package io.reprise.broker.model.spi.consumer;
 import io.reprise.broker.model.delivery.Delivery;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,25 +12,13 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ConsumerSession extends AutoCloseable {
 
-    /** Lets {@link #takeNow} search the whole backlog, for a receive that does not wait. */
-    Poll NO_TIME_OUT = () -> false;
-
-    /** The time-out of a take after which the client's receive returns, with or without a message. */
-    interface LastTake extends BooleanSupplier {}
-
-    /** The time-out of a take for a remote client's receive that has got its message already. It waits for no send, but belongs to a {@link PollLoop}. */
-    interface Answered extends BooleanSupplier {}
-
-    /** The time-out of a take whose client would read null as an empty endpoint. It ends the pause after a failure. */
-    interface Poll extends LastTake {}
-
     /** Waits for the next message. Returns null on time-out, if the flow or session closes, or on an interrupt, which is preserved. */
     @Nullable
     Delivery take(Duration timeout);
 
-    /** Returns the next message, if one is available. A selector's search returns null once {@code timedOut} is true; the next call continues it. See also {@link Receive}. */
+    /** Returns the next message, if one is available. May wait briefly for the commit of a send that the receive must see. */
     @Nullable
-    Delivery takeNow(BooleanSupplier timedOut);
+    Delivery takeNow(Receive receive);
 
     /**
      * Requests read-ahead: the caller will take more messages as soon as it has acknowledged the latest one. If another node owns the VPN,

@@ -5,13 +5,13 @@ import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.publish.SenderId;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.ThreadPools;
 import io.reprise.broker.model.work.HandOff;
 import io.reprise.broker.model.work.SerialWork;
 import java.time.Duration;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -49,16 +49,8 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
     private final AtomicBoolean ended = new AtomicBoolean();
     private final AtomicBoolean retrying = new AtomicBoolean();
 
-    /** The callback of the drain in progress. */
-    private volatile @Nullable IntConsumer onDrained;
-
-    private volatile long drainStartNanos;
-
-    /** Whether the drain's client wants only one message. */
-    private volatile boolean drainsForOne;
-
-    /** Whether the drain's client has got a message. */
-    private volatile boolean isDrainAnswered;
+    /** The drain in progress. */
+    private volatile @Nullable Drain draining;
 
     private volatile boolean sessionClosed;
 
@@ -67,6 +59,8 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
 
     /** Whether the session may be registered for a wake-up. Used only by the delivery loop. */
     private boolean waiting;
+
+    private record Drain(Receive poll, IntConsumer callback) {}
 
     CreditReceiver(
             DeliverySettler settler,
@@ -142,24 +136,12 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
 
     /** Delivers what is available within the credit, revokes the rest and passes its amount to the callback, which runs like a handler's. */
     public void drain(IntConsumer callback) {
-        beginDrain(false, false, callback);
+        drain(SenderId.NONE, callback);
     }
 
-    /**
-     * Like {@link #drain}, for a client whose receive returns with the first message. From then on the drain does not wait for non-persistent
-     * sends, because the client's next receive would queue behind it.
-     *
-     * @param isAnswered whether a message was on its way to the client when it asked
-     */
-    public void drainForOne(boolean isAnswered, IntConsumer callback) {
-        beginDrain(true, isAnswered, callback);
-    }
-
-    private void beginDrain(boolean forOne, boolean isAnswered, IntConsumer callback) {
-        drainsForOne = forOne;
-        isDrainAnswered = isAnswered;
-        drainStartNanos = System.nanoTime();
-        onDrained = callback;
+    /** Like {@link #drain(IntConsumer)}, for a client whose non-persistent sends return before their commit. */
+    public void drain(SenderId sender, IntConsumer callback) {
+        draining = new Drain(Receive.begin(Receive.Kind.POLL, sender), callback);
         reportCredit();
         work.signal();
     }
@@ -267,11 +249,16 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
     void beforeDelivery(Delivery delivery) {}
 
     final boolean isDraining() {
-        return onDrained != null;
+        return draining != null;
     }
 
-    final boolean isDrainingAnswered() {
-        return isDraining() && isDrainAnswered;
+    /** Returns what the credit is for. */
+    final Receive receive() {
+        return receiveOf(draining);
+    }
+
+    private Receive receiveOf(@Nullable Drain drain) {
+        return drain == null ? waitPolicy.receive().get() : drain.poll();
     }
 
     final void watchSession() {
@@ -319,16 +306,13 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
     private void deliverAvailable() {
         for (int delivered = 0; isOpen(); delivered++) {
             // Read before the credit and the session, so that a drain covers everything that preceded it.
-            IntConsumer drain = onDrained;
+            Drain drain = draining;
             int left = credit.get();
             if (delivered >= BATCH_MESSAGES && left > 1) {
                 work.signal();
                 return;
             }
-            Delivery next = left == 0 ? null : take(drain != null);
-            if (next != null && (drain != null || drainsForOne)) {
-                isDrainAnswered = true;
-            }
+            Delivery next = left == 0 ? null : take(drain);
             if (next == null) {
                 pauseUntilSignalled(drain != null && left > 0 && isFetching(true) ? null : drain);
                 return;
@@ -343,21 +327,11 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
         return !closed && !ended.get();
     }
 
-    private @Nullable Delivery take(boolean drain) {
+    private @Nullable Delivery take(@Nullable Drain drain) {
         waiting |= !waitPolicy.linger().get().isZero() && session.requestReadAhead();
-        SearchLimit limit = new SearchLimit();
-        boolean receives = drain && !(drainsForOne && isDrainAnswered);
-        boolean polls = receives || waitPolicy.polling().getAsBoolean();
-        BooleanSupplier timedOut = polls ? (ConsumerSession.Poll) limit::getAsBoolean : limit;
-        OptionalLong start = receives
-                ? OptionalLong.of(drainStartNanos)
-                : waitPolicy.receiveStartNanos().get();
-        if (drain && !receives) {
-            timedOut = (ConsumerSession.Answered) limit::getAsBoolean;
-        }
-        Delivery next = session.takeNow(start.isPresent() ? new Receive(start.getAsLong(), timedOut) : timedOut);
+        Delivery next = session.takeNow(receiveOf(drain).until(new SearchLimit()));
         waiting |= next == null;
-        if (next != null || drain || !isOpen() || isFetching(false)) {
+        if (next != null || drain != null || !isOpen() || isFetching(false)) {
             return next;
         }
         handler.onIdle();
@@ -387,13 +361,13 @@ public sealed class CreditReceiver implements AutoCloseable permits NetworkRecei
         }
     }
 
-    private void pauseUntilSignalled(@Nullable IntConsumer completedDrain) {
+    private void pauseUntilSignalled(@Nullable Drain completedDrain) {
         if (!isOpen()) {
             return;
         }
         if (completedDrain != null) {
-            onDrained = null;
-            completedDrain.accept(revokeCredit());
+            draining = null;
+            completedDrain.callback().accept(revokeCredit());
         }
         if (credit.get() == 0) {
             reportCredit();

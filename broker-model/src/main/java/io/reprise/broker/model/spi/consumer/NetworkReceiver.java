@@ -47,13 +47,8 @@ public final class NetworkReceiver extends CreditReceiver {
     /** Synchronized, so that the session never learns of credit that was revoked meanwhile. */
     @Override
     synchronized void reportCredit() {
-        if (remote == null) {
-            return;
-        }
-        if (isDrainingAnswered()) {
-            remote.requestRestOfDrain(credit());
-        } else {
-            remote.request(credit(), isDraining());
+        if (remote != null) {
+            remote.request(credit(), receive());
         }
     }
 
@@ -63,7 +58,7 @@ public final class NetworkReceiver extends CreditReceiver {
         synchronized (this) {
             unused = super.revokeCredit();
             if (remote != null) {
-                remote.request(0, false);
+                remote.request(0, Receive.PUSH);
             }
         }
         if (isDraining()) {

@@ -11,12 +11,9 @@ public interface RemoteSession extends ConsumerSession {
     /**
      * Reports the consumer's current credit, so that the session can fetch that many messages if another node owns the VPN. Does not block.
      *
-     * @param drain whether the credit lapses when no message is available
+     * @param receive a poll if the credit lapses when no message is available, and otherwise {@link Receive#PUSH}
      */
-    void request(int credit, boolean drain);
-
-    /** Like {@link #request}, for a drain whose client has a message already. The owner then waits for no more sends. */
-    void requestRestOfDrain(int credit);
+    void request(int credit, Receive receive);
 
     /** Whether {@link #takeNow} returned null only because the node that owns the VPN has not answered the request yet. */
     boolean isFetching(boolean drain);

@@ -24,7 +24,7 @@ public record SynchronousReceiver(ConsumerSession session) {
     public @Nullable Delivery receiveNow() {
         Delivery taken;
         do {
-            taken = session.takeNow(ConsumerSession.NO_TIME_OUT);
+            taken = session.takeNow(Receive.poll());
         } while (taken != null && !presentOrRelease(taken));
         return taken;
     }
