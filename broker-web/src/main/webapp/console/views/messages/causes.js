@@ -18,30 +18,27 @@ const textCount = (line) => line.texts.length + line.otherTextCount;
  * @type {(line: Row) => Row[]}
  */
 function textsOf(line) {
-  const { texts, otherTextCount: others, groupId, sampleMsgId } = line;
+  const { texts, otherTextCount: others, groupId } = line;
   /** @type {Row[]} */
   const rows = texts.map((/** @type {Row} */ text) => ({ ...text, key: text.groupId, isText: true }));
   const msgCount = Math.max(
     others,
     rows.reduce((left, text) => left - text.msgCount, line.msgCount),
   );
-  return others > 0 ? [...rows, { key: `others ${groupId || sampleMsgId}`, isText: true, others, msgCount }] : rows;
+  return others > 0 ? [...rows, { key: `others ${groupId}`, isText: true, others, msgCount }] : rows;
 }
 
 /**
- * A line with one text is one row. That has the text's id, which spares another text that the line throws later.
+ * A line with one text is one row.
  * @type {(line: Row) => Row[]}
  */
-const rowsOf = (line) =>
-  textCount(line) > 1
-    ? [{ ...line, key: line.groupId || line.sampleMsgId, isLine: true }, ...textsOf(line)]
-    : [{ ...(line.texts[0] ?? line), key: line.texts[0]?.groupId ?? line.groupId }];
+const rowsOf = (line) => [{ ...line, key: line.groupId }, ...(textCount(line) > 1 ? textsOf(line) : [])];
 
 /** @param {Row} row */
 function describe(row) {
   if (row.others) return hint(plural(row.others, "other text"));
-  if (row.isLine) return lineSummary(row, plural(textCount(row), "text"));
   if (row.isText) return textSummary(row) || hint(`Text ${row.groupId}`);
+  if (textCount(row) > 1) return lineSummary(row, plural(textCount(row), "text"));
   return failureSummary(row) || NONE;
 }
 
@@ -58,8 +55,9 @@ const causeColumn = (title) => ({
 async function currentTexts(path, shown) {
   const where = `deathEndpointName==${literal(shown.deathEndpointName)},groupId==${shown.groupId}`;
   const [line = shown] = (await list(`${path}/deadLetterLines`, { where })).rows;
+  if (textCount(line) <= 1) return failureSummary(line);
   const columns = [causeColumn("Text"), numberColumn("Messages", "msgCount")];
-  return [describe({ ...line, isLine: true }), h(Table, { columns, rows: textsOf(line), rowKey: "key" })];
+  return [describe(line), h(Table, { columns, rows: textsOf(line), rowKey: "key" })];
 }
 
 /**
@@ -82,7 +80,7 @@ export function Causes({ path, origin }) {
     const where = `deadLetterGroupId==${groupId}`;
     const cause = async () => [
       h("p", null, `Cause ${groupId}: ${deathReason(group)}`),
-      group.isLine ? await currentTexts(path, group) : failureSummary(group),
+      group.isText ? failureSummary(group) : await currentTexts(path, group),
     ];
     const letters = { path, origin: deathEndpointName, where, selection: { groupId }, cause };
     const noun = group.isText ? "text" : "group";

@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,17 +19,8 @@ class IncidentAnswersTest {
     @RegisterExtension
     final MockBroker broker = new MockBroker();
 
-    /** The answer of a release that has no lines. A test may give a longer path another one. */
-    @BeforeEach
-    void refuseOtherPaths() {
-        broker.answer(
-                MONITOR + "queues/d/deadLetter",
-                404,
-                request -> "{\"meta\":{\"error\":{\"description\":\"no such path\"}}}");
-    }
-
     private void answerCounts(IntSupplier uncounted) {
-        broker.answer(MONITOR + "queues/d/deadLetterGroups", 200, request -> {
+        broker.answer(MONITOR + "queues/d/deadLetterLines", 200, request -> {
             int left = uncounted.getAsInt();
             return "{'data':[{'groupId':'a','msgCount':%d}],'meta':{'uncountedMsgCount':%d,'warnings':[%s]}}"
                     .formatted(777 - left, left, left == 0 ? "" : "'Incomplete'")
@@ -46,25 +36,13 @@ class IncidentAnswersTest {
         assertThat(broker.run(0, "dead causes --dead-queue d")).contains("777").doesNotContain("Incomplete");
     }
 
-    @Test
-    void causesNameTheIdOfALineThatThrewSeveralGroups() {
-        broker.answerSemp(
-                "monitor/" + VPN + "queues/d/deadLetterGroups",
-                "[{'groupId':'ann','lineGroupId':'both'},{'groupId':'bank','lineGroupId':'single'},"
-                        + "{'groupId':'bob','lineGroupId':'both'}]");
-
-        assertThat(broker.run(0, "dead causes --dead-queue d"))
-                .contains("2 groups, including ann,", "--cause both")
-                .doesNotContain("single");
-    }
-
     private void answerALineWithTexts() {
         broker.answerSemp(
                 "monitor/" + VPN + "queues/d/deadLetterLines",
                 "[{'groupId':'0123456789ab','msgCount':30,'deathReason':'redelivery','lastRootCauseClass':'Refused','thrownAt':'A.b(A.java:7)',"
                         + "'otherTextCount':4,'texts':[{'groupId':'t1','msgCount':20,'cause':'No ann'},"
                         + "{'groupId':'t2','msgCount':3,'cause':'No \\u001bbob'}]},"
-                        + "{'groupId':'single','msgCount':1,'deathReason':'redelivery',"
+                        + "{'groupId':'single','msgCount':1,'deathReason':'redelivery','cause':'By zero','thrownAt':'A.c(A.java:9)',"
                         + "'texts':[{'groupId':'t3','msgCount':1,'cause':'By zero','thrownAt':'A.c(A.java:9)'}]}]");
     }
 
@@ -79,18 +57,15 @@ class IncidentAnswersTest {
                         "  t1 20 - - - No ann",
                         "  t2 3 - - - No \\u001bbob",
                         "  - 7 - - - (4 other texts)",
-                        "t3 1 - - - By zero at A.c(A.java:9)");
+                        "single 1 - redelivery - By zero at A.c(A.java:9)");
     }
 
     @Test
-    void jsonKeepsItsGroupsUnlessLinesAreAskedFor() {
+    void jsonHasTheIdsOfTheTable() {
         answerALineWithTexts();
-        answerCounts(() -> 0);
 
         assertThat(broker.run(0, "dead causes --dead-queue d --json"))
-                .isEqualToIgnoringWhitespace("[{\"groupId\":\"a\",\"msgCount\":777}]");
-        assertThat(broker.run(0, "dead causes --dead-queue d --json --by line")).contains("otherTextCount");
-        assertThat(broker.run(0, "dead causes --dead-queue d --by text")).contains("777");
+                .containsSubsequence("\"0123456789ab\"", "\"t1\"", "\"t2\"", "\"single\"");
     }
 
     @Test

@@ -26,14 +26,14 @@ public final class AdmissionCheck {
      * @param toSender whether the publisher gets a NACK; otherwise the endpoint is skipped silently
      * @param text the error message for the publisher
      */
-    public record Rejection(ErrorCode code, boolean toSender, String text) {
+    public record Rejection(ErrorCode code, boolean toSender, String text, boolean keepsRoom) {
         public Rejected rejected() {
-            return new Rejected(code, text);
+            return new Rejected(code, text, keepsRoom);
         }
 
         /** Returns a copy that is not reported to the publisher. */
         public Rejection silent() {
-            return new Rejection(code, false, text);
+            return new Rejection(code, false, text, keepsRoom);
         }
     }
 
@@ -144,7 +144,7 @@ public final class AdmissionCheck {
 
     /** Turns an answer of {@link io.reprise.broker.engine.room.Room} into a rejection; null if it gives no reason. */
     public static @Nullable Rejection forLackOfRoom(EndpointConfig endpoint, @Nullable String reason) {
-        return reason == null ? null : rejection(endpoint, ErrorCode.VPN_QUOTA_EXCEEDED, reason);
+        return reason == null ? null : rejection(endpoint, ErrorCode.VPN_QUOTA_EXCEEDED, reason, /* keepsRoom= */ true);
     }
 
     /** Nobody chose the heap's limit for this endpoint, so a persistent send fails even if the endpoint is skipped when it is full. */
@@ -152,19 +152,19 @@ public final class AdmissionCheck {
             EndpointConfig endpoint, @Nullable String reason, EncodedMessage encoded) {
         Rejection rejection = forLackOfRoom(endpoint, reason);
         return rejection != null && encoded.message().deliveryMode() == DeliveryMode.PERSISTENT
-                ? new Rejection(rejection.code(), /* toSender= */ true, rejection.text())
+                ? new Rejection(rejection.code(), /* toSender= */ true, rejection.text(), rejection.keepsRoom())
                 : rejection;
     }
 
     private static Rejection rejection(EndpointConfig endpoint, ErrorCode code, String actual, String allowed) {
-        return rejection(endpoint, code, actual + ", allowed: " + allowed);
+        return rejection(endpoint, code, actual + ", allowed: " + allowed, /* keepsRoom= */ false);
     }
 
-    private static Rejection rejection(EndpointConfig endpoint, ErrorCode code, String reason) {
+    private static Rejection rejection(EndpointConfig endpoint, ErrorCode code, String reason, boolean keepsRoom) {
         RejectToSender policy = endpoint.settings().rejectMsgToSender();
         boolean toSender = policy == RejectToSender.ALWAYS
                 || policy == RejectToSender.WHEN_ENABLED && code != ErrorCode.INGRESS_DISABLED;
-        return new Rejection(code, toSender, endpoint.label() + " refused: " + reason);
+        return new Rejection(code, toSender, endpoint.label() + " refused: " + reason, keepsRoom);
     }
 
     /**

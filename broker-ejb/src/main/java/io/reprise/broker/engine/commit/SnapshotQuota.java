@@ -62,7 +62,10 @@ public final class SnapshotQuota {
         String reason = needsHeap ? room.checkHeap(VpnState.SNAPSHOTS) : null;
         return reason == null
                 ? null
-                : new Rejected(ErrorCode.VPN_QUOTA_EXCEEDED, "the VPN's table of subjects refused: " + reason);
+                : new Rejected(
+                        ErrorCode.VPN_QUOTA_EXCEEDED,
+                        "the VPN's table of subjects refused: " + reason,
+                        /* keepsRoom= */ true);
     }
 
     private long usedBytes() {

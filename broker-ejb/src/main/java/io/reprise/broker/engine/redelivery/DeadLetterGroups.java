@@ -5,37 +5,23 @@ import io.reprise.broker.model.management.DeadLetterCounts;
 import io.reprise.broker.model.management.DeadLetterFilter;
 import io.reprise.broker.model.management.DeadLetterGroup;
 import io.reprise.broker.model.management.MessageView;
-import io.reprise.broker.model.spi.LineQuery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Counts and lists a queue's dead letters by cause and source, from its {@link DeadLetterIndex}. Not thread-safe. */
-record DeadLetterGroups(MessageListing listing, DeadLetterIndexes indexes) {
+record DeadLetterGroups(MessageListing listing, DeadLetterIndex index) {
+    private static final int MAX_LINES = 1_000;
+    private static final int MAX_TEXTS = 5;
 
-    DeadLetterCounts largest(DeadLetterFilter filter, int maxGroups, long deadlineMillis) {
-        DeadLetterIndex index = indexes.answering(listing.endpoint().id(), filter, deadlineMillis);
-        return describe(index, index.read(deadlineMillis, table -> table.summary(filter, maxGroups)));
-    }
-
-    DeadLetterCounts largest(LineQuery query, long deadlineMillis) {
-        DeadLetterIndex index = indexes.byLine(listing.endpoint().id());
-        DeadLetterFilter filter = new DeadLetterFilter(query.source(), query.lineId());
-        return describe(
-                index,
-                index.read(
-                        deadlineMillis,
-                        table -> query.lineId().isEmpty()
-                                ? table.summary(filter, LineQuery.MAX_LINES)
-                                : table.summaryWithin(filter, LineQuery.MAX_TEXTS)));
-    }
-
-    private DeadLetterCounts describe(DeadLetterIndex index, DeadLetterTable.Summary summary) {
+    DeadLetterCounts largest(DeadLetterFilter filter, long deadlineMillis) {
+        int maxGroups = filter.groupId().isEmpty() ? MAX_LINES : MAX_TEXTS;
+        DeadLetterTable.Summary summary = index.read(deadlineMillis, table -> table.summary(filter, maxGroups));
         List<DeadLetterGroup> groups = new ArrayList<>();
         long others = summary.messages();
         for (DeadLetterTable.Group group : summary.largest()) {
             // A retry that is running may just have taken the first message.
-            Optional<MessageView> sample = listing.sample(group.firstMsgId()).or(() -> newestSample(index, group));
+            Optional<MessageView> sample = listing.sample(group.firstMsgId()).or(() -> newestSample(group));
             if (sample.isPresent()) {
                 groups.add(new DeadLetterGroup(
                         group.id(), group.messages(), group.firstTimeMillis(), group.lastTimeMillis(), sample));
@@ -48,21 +34,20 @@ record DeadLetterGroups(MessageListing listing, DeadLetterIndexes indexes) {
         return new DeadLetterCounts(groups, summary.groups() - summary.largest().size(), summary.uncounted());
     }
 
-    private Optional<MessageView> newestSample(DeadLetterIndex index, DeadLetterTable.Group group) {
-        return pages(index, new DeadLetterFilter("", group.id()), true).read(Long.MAX_VALUE, 1).stream()
+    private Optional<MessageView> newestSample(DeadLetterTable.Group group) {
+        return pages(new DeadLetterFilter("", group.id()), true).read(Long.MAX_VALUE, 1).stream()
                 .findFirst()
                 .flatMap(listing::sample);
     }
 
     DeadLetterTwins twins() {
-        return new DeadLetterTwins(listing, indexes.any(listing.endpoint().id()));
+        return new DeadLetterTwins(listing, index);
     }
 
     long count(DeadLetterFilter filter) {
         return filter.equals(DeadLetterFilter.NONE)
                 ? listing.count()
-                : index(filter, DeadLetterIndex.NO_DEADLINE)
-                        .read(DeadLetterIndex.NO_DEADLINE, table -> table.size(filter));
+                : index.read(DeadLetterIndex.NO_DEADLINE, table -> table.size(filter));
     }
 
     /** Returns the pages of the matching ids, or empty if the messages could not all be counted before the deadline. */
@@ -70,21 +55,13 @@ record DeadLetterGroups(MessageListing listing, DeadLetterIndexes indexes) {
         if (filter.equals(DeadLetterFilter.NONE)) {
             return Optional.of(listing.ids(newestFirst));
         }
-        DeadLetterIndex index = index(filter, deadlineMillis);
         return index.read(deadlineMillis, DeadLetterTable::uncounted) > 0
                 ? Optional.empty()
-                : Optional.of(pages(index, filter, newestFirst));
+                : Optional.of(pages(filter, newestFirst));
     }
 
-    private static TimedSearch.Batches<Long> pages(
-            DeadLetterIndex index, DeadLetterFilter filter, boolean newestFirst) {
+    private TimedSearch.Batches<Long> pages(DeadLetterFilter filter, boolean newestFirst) {
         return (fromMsgId, limit) ->
                 index.read(DeadLetterIndex.NO_DEADLINE, table -> table.ids(filter, fromMsgId, limit, newestFirst));
-    }
-
-    private DeadLetterIndex index(DeadLetterFilter filter, long deadlineMillis) {
-        return filter.groupId().isEmpty()
-                ? indexes.any(listing.endpoint().id())
-                : indexes.answering(listing.endpoint().id(), filter, deadlineMillis);
     }
 }

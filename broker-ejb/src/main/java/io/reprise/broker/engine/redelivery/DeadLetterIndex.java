@@ -2,6 +2,10 @@ package io.reprise.broker.engine.redelivery;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.model.delivery.DeadLetter;
+import io.reprise.broker.model.delivery.DeliveryFailure;
+import io.reprise.broker.model.management.DeadLetterGroup;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -17,7 +21,6 @@ final class DeadLetterIndex {
 
     private final VpnCore core;
     private final long queueId;
-    private final Grouping grouping;
     private final ReentrantLock lock = new ReentrantLock(true);
     private final Runnable onResize;
     private BacklogFollower follower;
@@ -25,10 +28,9 @@ final class DeadLetterIndex {
     private volatile long sizeBytes;
     private volatile long usedMillis;
 
-    DeadLetterIndex(VpnCore core, long queueId, Grouping grouping, Runnable onResize) {
+    DeadLetterIndex(VpnCore core, long queueId, Runnable onResize) {
         this.core = core;
         this.queueId = queueId;
-        this.grouping = grouping;
         this.onResize = onResize;
         this.follower = new BacklogFollower(queueId);
         this.usedMillis = core.clock().millis();
@@ -82,10 +84,16 @@ final class DeadLetterIndex {
         for (int read = 0; read < CAUSES_PER_STEP && table.uncounted() > 0; read++) {
             long msgId = table.nextUncounted();
             MessageSlot slot = core.reader().slot(msgId);
-            if (slot == null) {
+            DeadLetter death = slot == null ? null : slot.deadLetter();
+            if (slot == null || death == null) {
                 table.count(msgId, null, "", "");
             } else {
-                table.count(msgId, slot.deadLetter(), grouping.lineIdOf(slot), grouping.idOf(slot));
+                Optional<DeliveryFailure> failure = MessageListing.failureAtDeath(slot);
+                table.count(
+                        msgId,
+                        death,
+                        DeadLetterGroup.lineIdOf(death, failure),
+                        DeadLetterGroup.textIdOf(death, failure));
             }
         }
         return table.uncounted() == 0;

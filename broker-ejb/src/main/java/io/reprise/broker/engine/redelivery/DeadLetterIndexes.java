@@ -1,7 +1,6 @@
 package io.reprise.broker.engine.redelivery;
 
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.model.management.DeadLetterFilter;
 import io.reprise.broker.model.spi.memory.MemoryAccount;
 import java.time.Duration;
 import java.util.Map;
@@ -13,54 +12,18 @@ public final class DeadLetterIndexes {
     private static final Duration MAX_IDLE = Duration.ofHours(1);
 
     private final VpnCore core;
-    private final Map<Key, DeadLetterIndex> indexes = new ConcurrentHashMap<>();
+    private final Map<Long, DeadLetterIndex> indexes = new ConcurrentHashMap<>();
     private final MemoryAccount memory;
-
-    private record Key(long queueId, Grouping grouping) {}
 
     public DeadLetterIndexes(VpnCore core) {
         this.core = core;
         this.memory = core.openCache(reason -> dropIf(index -> true));
     }
 
-    /** Returns an index for a query that names no group. All rules give the same answer, so it prefers one that is built. */
-    DeadLetterIndex any(long queueId) {
-        Grouping current = Grouping.at(core.formatLevel());
-        return of(
-                queueId, !isBuilt(queueId, Grouping.BY_LINE) && isBuilt(queueId, current) ? current : Grouping.BY_LINE);
-    }
-
-    DeadLetterIndex byLine(long queueId) {
-        return of(queueId, Grouping.BY_LINE);
-    }
-
-    /** Returns the index that can answer for a filter. A group's id that is unknown under the current rule may follow another. */
-    DeadLetterIndex answering(long queueId, DeadLetterFilter filter, long deadlineMillis) {
-        if (!filter.groupId().isEmpty()
-                && isBuilt(queueId, Grouping.BY_LINE)
-                && byLine(queueId).readWithoutCounting(table -> table.size(filter) > 0)) {
-            return byLine(queueId);
-        }
-        DeadLetterIndex index = of(queueId, Grouping.at(core.formatLevel()));
-        for (Grouping other : Grouping.at(core.formatLevel()).others()) {
-            boolean isUnknown = !filter.groupId().isEmpty()
-                    && index.read(deadlineMillis, table -> table.uncounted() == 0 && table.size(filter) == 0);
-            if (!isUnknown) {
-                break;
-            }
-            index = of(queueId, other);
-        }
-        return index;
-    }
-
-    private boolean isBuilt(long queueId, Grouping grouping) {
-        return indexes.containsKey(new Key(queueId, grouping));
-    }
-
-    private DeadLetterIndex of(long queueId, Grouping grouping) {
+    DeadLetterIndex of(long queueId) {
         return indexes.computeIfAbsent(
-                new Key(queueId, grouping),
-                key -> new DeadLetterIndex(core, queueId, grouping, () -> {
+                queueId,
+                id -> new DeadLetterIndex(core, id, () -> {
                     charge();
                     memory.shrinkCaches();
                 }));

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * The messages of one queue by group, source and original, without an object for each message or group. It holds no text of a failure.
  *
  * <p>A message is first {@linkplain #add added}, and later {@linkplain #count counted}, in id order, once its cause has been read. A dead letter
- * then joins two <em>sets</em>: its group, which has a positive number, and its source, which has a negative one. With two levels it also joins its
- * line, which is a group that contains groups. Each table has at most three rows for a message on the queue. Not thread-safe.
+ * then joins three <em>sets</em>: its source, which has a negative number, and two <em>groups</em> with positive numbers, its line and its text.
+ * Each table has at most three rows for a message on the queue. Not thread-safe.
  */
 final class DeadLetterTable {
     private static final long NO_SET = 0;
@@ -26,7 +26,7 @@ final class DeadLetterTable {
     private static final int ESTIMATED_ROW_BYTES = 32;
     private static final Pattern GROUP_ID = Pattern.compile("[0-9a-f]{12}");
 
-    /** By message id: its original's id, its group's number, and its time of death. */
+    /** By message id: its original's id, its text's number, and its time of death. */
     private final PackedTable messages = new PackedTable(1);
     /** Pairs of an original's id and a message id. */
     private final PackedTable copies = new PackedTable(2);
@@ -34,9 +34,9 @@ final class DeadLetterTable {
     private final PackedTable members = new PackedTable(2);
     /** A group's number, a time of death and a message id. A message keeps the time of its first death, so times are not in id order. */
     private final PackedTable times = new PackedTable(3);
-    /** By a group's number: its id, its source's number, and its line's number if it has one. */
+    /** By a group's number: its id, its source's number, and for a text its line's number. */
     private final PackedTable groups = new PackedTable(1);
-    /** A set's number, the negated size of a group in it, and that group's number. A group is in its line, or else in its source and in {@link #ALL}. */
+    /** A set's number, the negated size of a group in it, and that group's number. A text is in its line, and a line in its source and in {@link #ALL}. */
     private final PackedTable ranks = new PackedTable(3);
     /** By a set's number: its rows in {@link #ranks}. */
     private final PackedMap rankCounts = new PackedMap();
@@ -70,19 +70,19 @@ final class DeadLetterTable {
         return Objects.requireNonNull(messages.higher(countedThroughMsgId))[0];
     }
 
-    /** Counts the {@link #nextUncounted} message. {@code death} is null if it is not a dead letter, or cannot be read. {@code lineId} may be empty. */
-    void count(long msgId, @Nullable DeadLetter death, String lineId, String groupId) {
+    /** Counts the {@link #nextUncounted} message. {@code death} is null if it is not a dead letter, or cannot be read. */
+    void count(long msgId, @Nullable DeadLetter death, String lineId, String textId) {
         countedThroughMsgId = msgId;
         uncounted--;
         if (death == null) {
             return;
         }
         long source = sourceNumbers.computeIfAbsent(death.endpointName(), name -> -nextNumber());
-        long line = lineId.isEmpty() ? NO_SET : numberOf(lineId, source, NO_SET);
-        long group = numberOf(groupId, source, line);
-        messages.put(msgId, rootOf(msgId), group, death.timeMillis());
+        long line = numberOf(lineId, source, NO_SET);
+        long text = numberOf(textId, source, line);
+        messages.put(msgId, rootOf(msgId), text, death.timeMillis());
         join(source, msgId);
-        for (long each = group; each != NO_SET; each = lineOf(each)) {
+        for (long each : new long[] {text, line}) {
             times.put(each, death.timeMillis(), msgId);
             join(each, msgId);
             rerank(each, sizeOf(each) - 1);
@@ -191,19 +191,12 @@ final class DeadLetterTable {
         return ids;
     }
 
-    /** Summarizes the group that the filter names, or else those of the upper level. */
+    /** Summarizes the lines of the queue or of a source, the texts of a line, or one text. Its cost does not depend on how many there are. */
     Summary summary(DeadLetterFilter filter, int maxGroups) {
-        if (filter.groupId().isEmpty()) {
-            return summaryWithin(filter, maxGroups);
-        }
-        long group = setOf(filter);
-        List<Group> found = group == NO_SET ? List.of() : List.of(describe(group));
-        return new Summary(found, found.size(), size(filter), uncounted);
-    }
-
-    /** Summarizes the groups within the queue, a source or a line. Its cost does not depend on how many there are. */
-    Summary summaryWithin(DeadLetterFilter filter, int maxGroups) {
         long set = filter.equals(DeadLetterFilter.NONE) ? ALL : setOf(filter);
+        if (set != NO_SET && !filter.groupId().isEmpty() && lineOf(set) != NO_SET) {
+            return new Summary(List.of(describe(set)), 1, sizeOf(set), uncounted);
+        }
         List<Group> largest = new ArrayList<>();
         for (long[] rank = ranks.higher(set, Long.MIN_VALUE, 0);
                 rank != null && rank[0] == set && largest.size() < maxGroups;

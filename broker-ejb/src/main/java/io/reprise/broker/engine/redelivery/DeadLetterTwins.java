@@ -10,27 +10,7 @@ import java.util.TreeSet;
 
 /** Finds the dead letters that are the same published message from the same endpoint. It reads no bodies. */
 record DeadLetterTwins(MessageListing listing, DeadLetterIndex index) {
-    private static final int MAX_MESSAGES = 100_000;
     private static final int MAX_CANDIDATES = 10_000;
-    private static final int PAGE_SIZE = 1_000;
-
-    /** Like {@link #of}, for the oldest messages of the queue. */
-    Map<Long, Long> ofOldest() {
-        Map<Long, Long> twins = new HashMap<>();
-        int examined = 0;
-        long last = 0;
-        for (int read = 0; read < MAX_MESSAGES && examined < MAX_CANDIDATES; read += PAGE_SIZE) {
-            List<Long> page = listing.ids(false).read(last, PAGE_SIZE);
-            if (page.isEmpty()) {
-                break;
-            }
-            Set<Long> candidates = candidates(page);
-            twins.putAll(pair(candidates));
-            examined += candidates.size();
-            last = page.get(page.size() - 1);
-        }
-        return twins;
-    }
 
     /** Returns the id of the oldest twin of each message that has one. */
     Map<Long, Long> of(List<Long> msgIds) {

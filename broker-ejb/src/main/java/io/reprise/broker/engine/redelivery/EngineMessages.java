@@ -17,7 +17,6 @@ import io.reprise.broker.model.management.ActionCounts;
 import io.reprise.broker.model.management.ActionOutcome;
 import io.reprise.broker.model.management.DeadLetterCounts;
 import io.reprise.broker.model.management.DeadLetterFilter;
-import io.reprise.broker.model.management.DeadLetterGroup;
 import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.management.MessageMatches;
 import io.reprise.broker.model.management.MessageSelection;
@@ -28,7 +27,6 @@ import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.search.MessageSearch;
 import io.reprise.broker.model.search.SearchProgress;
-import io.reprise.broker.model.spi.LineQuery;
 import io.reprise.broker.model.spi.MessagesSpi;
 import java.time.Duration;
 import java.util.List;
@@ -42,8 +40,6 @@ import org.jspecify.annotations.Nullable;
 /** Lists and manages an endpoint's messages. An instance stays valid when the VPN is reopened. Stateless and thread-safe. */
 public record EngineMessages(CallScope scope, EndpointKind kind, String name) implements MessagesSpi {
     private static final int PAGE_SIZE = 1_000;
-    private static final int MAX_GROUPS = 1_000;
-    private static final int MAX_GROUPS_WITHOUT_COUNTS = 100;
 
     @Override
     public List<MessageView> after(long msgId, int limit) {
@@ -133,22 +129,8 @@ public record EngineMessages(CallScope scope, EndpointKind kind, String name) im
     }
 
     @Override
-    public List<DeadLetterGroup> deadLetterGroups() {
-        return withGroups(groups ->
-                        groups.largest(DeadLetterFilter.NONE, MAX_GROUPS_WITHOUT_COUNTS, DeadLetterIndex.NO_DEADLINE))
-                .groups();
-    }
-
-    @Override
     public DeadLetterCounts countDeadLetters(DeadLetterFilter filter, Duration timeLimit) {
-        return withGroups(groups -> LineQuery.in(filter)
-                .map(query -> groups.largest(query, deadlineAfter(timeLimit)))
-                .orElseGet(() -> groups.largest(filter, MAX_GROUPS, deadlineAfter(timeLimit))));
-    }
-
-    @Override
-    public Map<Long, Long> deadLetterTwins() {
-        return withGroups(groups -> groups.twins().ofOldest());
+        return withGroups(groups -> groups.largest(filter, deadlineAfter(timeLimit)));
     }
 
     @Override
@@ -273,8 +255,11 @@ public record EngineMessages(CallScope scope, EndpointKind kind, String name) im
     }
 
     private <T> T withGroups(Function<DeadLetterGroups, T> work) {
-        return withListing(listing ->
-                work.apply(new DeadLetterGroups(listing, scope.epoch().state(DeadLetterIndexes.class))));
+        return withListing(listing -> work.apply(new DeadLetterGroups(
+                listing,
+                scope.epoch()
+                        .state(DeadLetterIndexes.class)
+                        .of(listing.endpoint().id()))));
     }
 
     private <T> T withActions(Function<MessageActions, T> work) {

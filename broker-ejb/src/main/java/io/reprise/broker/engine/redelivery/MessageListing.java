@@ -12,6 +12,7 @@ import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.management.DeadLetterGroup;
 import io.reprise.broker.model.management.MessageMatches;
 import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.management.MessageView;
@@ -75,7 +76,12 @@ record MessageListing(
     Optional<MessageView> sample(long msgId) {
         return Optional.ofNullable(core.reader().slot(msgId))
                 .filter(slot -> readableTopics.test(slot.topic()))
-                .map(slot -> view(slot, Optional.ofNullable(slot.alias()).map(Alias::failure)));
+                .map(slot -> view(slot, failureAtDeath(slot)));
+    }
+
+    /** This stored failure gives a dead letter its line and text, so they do not change if it fails again on its queue. */
+    static Optional<DeliveryFailure> failureAtDeath(MessageSlot slot) {
+        return Optional.ofNullable(slot.alias()).map(Alias::failure);
     }
 
     MessageMatches search(TimedSearch.Batches<Long> source, MessageSearch request) {
@@ -118,7 +124,10 @@ record MessageListing(
                 MessageState.HELD,
                 0,
                 "damaged",
-                Optional.empty()));
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                ""));
     }
 
     private MessageView view(MessageSlot slot) {
@@ -145,7 +154,9 @@ record MessageListing(
                 Optional.ofNullable(slot.deadLetter()),
                 failure,
                 dispatch.reservations().pendingAction(slot.msgId()),
-                Grouping.at(core.formatLevel()).idOf(slot));
+                Optional.ofNullable(slot.deadLetter())
+                        .map(death -> DeadLetterGroup.textIdOf(death, failureAtDeath(slot)))
+                        .orElse(""));
     }
 
     private String heldReason(MessageSlot slot, MessageStatus status) {

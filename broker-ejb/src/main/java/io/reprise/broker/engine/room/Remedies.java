@@ -5,7 +5,6 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.room.VpnUsage.Holder;
 import io.reprise.broker.engine.state.VpnState;
-import io.reprise.broker.model.spi.memory.SharedRoom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,15 +32,16 @@ public record Remedies(VpnUsage usage, EndpointDirectory directory, LongFunction
                 .orElse("; " + moreHeap());
     }
 
-    /**
-     * Returns sentences for the alarm {@code heap-filling}; empty if this VPN has no large holder. Other VPNs may appear only before
-     * {@link SharedRoom#ALARM_OF_VPN}.
-     */
+    /** Returns a sentence for the alarm {@code heap-filling}; empty if this VPN has no large holder. It says nothing of other VPNs. */
     public Optional<String> forHeapAlarm() {
         return usage.largestOnHeap()
                 .filter(holder -> usage.memory().isLarge(holder.bytes()))
-                .map(holder -> usage.largerVpn().map(vpn -> name(vpn) + ". ").orElse("") + SharedRoom.ALARM_OF_VPN
-                        + advise(holder) + ".");
+                .map(holder -> "In this VPN, " + advise(holder) + ". ");
+    }
+
+    /** Returns a sentence that names the VPN that takes more heap than this one; empty if there is none. */
+    public String nameLargerVpn() {
+        return usage.largerVpn().map(vpn -> name(vpn) + ". ").orElse("");
     }
 
     String forHeldExpired(EndpointConfig expiryQueue) {

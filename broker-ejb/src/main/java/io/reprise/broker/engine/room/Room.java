@@ -1,12 +1,12 @@
 package io.reprise.broker.engine.room;
 
+import io.reprise.broker.engine.configuration.EngineKeys;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.RejectToSender;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
-import io.reprise.broker.model.spi.memory.SharedRoom;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -98,7 +98,7 @@ public record Room(VpnUsage usage, EndpointDirectory directory, LongFunction<Con
             return sizeBytes <= reserve.maxMessageBytes(usedBytes, heldBytes)
                     ? null
                     : "it holds " + heldBytes + " B with its dead letters, and the rest of the VPN's maxMsgSpoolUsage="
-                            + reserve.quotaBytes() + " B " + SharedRoom.RESERVED + " ("
+                            + reserve.quotaBytes() + " B is kept for endpoints that hold little ("
                             + VpnAttributes.SPOOL_RESERVE_PERCENT.name() + "=" + reserve.percent() + ")";
         });
         return refusal == null ? null : refusal + remedies().forQuota();
@@ -114,8 +114,9 @@ public record Room(VpnUsage usage, EndpointDirectory directory, LongFunction<Con
                 endpointId,
                 !memory.isFullerThan(MARGIN_END_PERCENT),
                 (id, held) -> memory.isLarge(usage.heapBytes(held))
-                        ? "it takes " + usage.heapBytes(held) + " B of heap, and " + SharedRoom.HEAP_USED_UP + "="
-                                + memory.limitBytes() + " B"
+                        ? "it takes " + usage.heapBytes(held)
+                                + " B of heap, and the server's stored messages have used up "
+                                + EngineKeys.BACKLOG_MEMORY.name() + "=" + memory.limitBytes() + " B"
                         : null);
         return refusal == null ? null : refusal + remedies().forHeap();
     }

@@ -419,7 +419,8 @@ final class PublishPlanner {
                     ? new Rejection(
                             refusal.code(),
                             refusal.toSender(),
-                            refusal.text() + room.remedies().forQuota())
+                            refusal.text() + room.remedies().forQuota(),
+                            refusal.keepsRoom())
                     : refusal;
         }
         return checkRoom(endpoint, endpointState, encoded, placedBytes, draft, totals);

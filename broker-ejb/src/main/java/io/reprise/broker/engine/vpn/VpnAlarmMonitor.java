@@ -101,11 +101,11 @@ final class VpnAlarmMonitor implements BackgroundTask {
                 ? ""
                 : ownedVpn.state(HistoryWriter.class).gapAfter(clock.instant().minus(LOSS_ALARM_DURATION));
         setAlarm(AlarmCode.MESSAGE_HISTORY_INCOMPLETE, !gap.isEmpty(), gap);
-        String heap = ownedVpn == null
-                ? ""
-                : HeapAlarm.describe(
-                        ownedVpn.core().room(), alarms.isActive(AlarmCode.HEAP_FILLING, supervisor.vpn(), ""));
-        setAlarm(AlarmCode.HEAP_FILLING, !heap.isEmpty(), heap);
+        HeapAlarm.update(
+                alarms,
+                supervisor.vpn(),
+                ownedVpn == null ? null : ownedVpn.core().room(),
+                clock.instant());
         checkPreparedBranches(ownedVpn == null ? null : ownedVpn.core().summary());
         String lockedSlots = ownedVpn == null ? "" : ownedVpn.slots().describeLocked();
         setAlarm(AlarmCode.SLOT_LOCKED, !lockedSlots.isEmpty(), lockedSlots);

@@ -13,6 +13,7 @@ import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
+import io.reprise.broker.model.management.DeadLetterFilter;
 import io.reprise.broker.model.management.DeadLetterGroup;
 import io.reprise.broker.model.management.EndpointCondition;
 import io.reprise.broker.model.management.EndpointHealth;
@@ -303,14 +304,22 @@ class ConditionCheckTest {
         broker.publish(Message.to(TopicName.queueTopic(DMQ)).build()).orThrow();
         broker = broker.restarted();
 
-        List<DeadLetterGroup> groups = messages(DMQ).deadLetterGroups();
+        List<DeadLetterGroup> lines = groupsOf("");
+        List<DeadLetterGroup> texts = groupsOf(lines.get(0).id());
 
-        assertThat(groups)
+        assertThat(lines)
                 .map(DeadLetterGroup::messages, group -> group.id().length())
-                .containsExactly(tuple(2L, 12), tuple(1L, 12), tuple(1L, 0));
-        assertThat(messages(DMQ).retryGroup(groups.get(0).id()).retried()).isEqualTo(2);
+                .containsExactly(tuple(3L, 12), tuple(1L, 0));
+        assertThat(texts).map(DeadLetterGroup::messages).containsExactly(2L, 1L);
+        assertThat(messages(DMQ).retryGroup(texts.get(0).id()).retried()).isEqualTo(2);
         assertThat(broker.drain(broker.consume("q"))).hasSize(2).allMatch(text -> text.startsWith("Can't"));
-        assertThat(messages(DMQ).deadLetterGroups()).isEqualTo(groups.subList(1, 3));
+        assertThat(groupsOf(lines.get(0).id())).isEqualTo(texts.subList(1, 2));
+    }
+
+    private List<DeadLetterGroup> groupsOf(String id) {
+        return messages(DMQ)
+                .countDeadLetters(new DeadLetterFilter("", id), Duration.ofMinutes(5))
+                .groups();
     }
 
     @Test

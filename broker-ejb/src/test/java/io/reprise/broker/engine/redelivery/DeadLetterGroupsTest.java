@@ -76,10 +76,15 @@ class DeadLetterGroupsTest extends QueueFixture {
         return new DeliveryFailure("java.lang.IllegalStateException", text, frames, List.of(), 0, "");
     }
 
-    private List<Long> groupSizes() {
-        return messages(DMQ).deadLetterGroups().stream()
-                .map(DeadLetterGroup::messages)
+    private List<DeadLetterGroup> texts() {
+        return counts("", ENOUGH).groups().stream()
+                .flatMap(line ->
+                        messages(DMQ).countDeadLetters(new DeadLetterFilter("", line.id()), ENOUGH).groups().stream())
                 .toList();
+    }
+
+    private List<Long> groupSizes() {
+        return texts().stream().map(DeadLetterGroup::messages).toList();
     }
 
     @ParameterizedTest
@@ -108,7 +113,7 @@ class DeadLetterGroupsTest extends QueueFixture {
     }
 
     @Test
-    void anIdOfRelease14StillSelectsAllItsMessages() {
+    void theIdOfALineSelectsAllItsTexts() {
         fail(
                 thrown("Unknown customer ann", LOOKUP),
                 thrown("Unknown customer bob", LOOKUP),
@@ -126,7 +131,7 @@ class DeadLetterGroupsTest extends QueueFixture {
                 thrown("Unknown customer zoë2@example.com", LOOKUP + container),
                 thrown("Unknown customer eve@example.org", LOOKUP.replace("31", "38") + container));
 
-        assertThat(messages(DMQ).deadLetterGroups())
+        assertThat(texts())
                 .allMatch(group ->
                         group.sample().orElseThrow().deadLetterGroupId().equals(group.id()))
                 .extracting(
@@ -163,15 +168,22 @@ class DeadLetterGroupsTest extends QueueFixture {
     }
 
     @Test
-    void aReleasedIdStillSelectsItsOwnMessages() {
+    void aMessageHasTheIdOfItsTextWhichSelectsNoOther() {
         fail(thrown("Unknown customer ann", LOOKUP), thrown("Unknown customer bob", LOOKUP));
-        String releasedIdOfBob = "3c4b64df5722";
+        String idOfBob = messages(DMQ).after(0, 2).get(1).deadLetterGroupId();
 
-        assertThat(messages(DMQ).countMatching(new DeadLetterFilter("q", releasedIdOfBob)))
+        assertThat(texts()).extracting(DeadLetterGroup::id).hasSize(2).contains(idOfBob);
+        assertThat(messages(DMQ)
+                        .countDeadLetters(new DeadLetterFilter("q", idOfBob), ENOUGH)
+                        .groups())
+                .extracting(DeadLetterGroup::id)
+                .containsExactly(idOfBob);
+
+        assertThat(messages(DMQ).countMatching(new DeadLetterFilter("q", idOfBob)))
                 .isEqualTo(1);
-        assertThat(messages(DMQ).retryGroup(releasedIdOfBob).retried()).isEqualTo(1);
+        assertThat(messages(DMQ).retryGroup(idOfBob).retried()).isEqualTo(1);
         assertThat(drain("q")).containsExactly("Unknown customer bob");
-        assertThat(messages(DMQ).countMatching(new DeadLetterFilter("q", releasedIdOfBob)))
+        assertThat(messages(DMQ).countMatching(new DeadLetterFilter("q", idOfBob)))
                 .isZero();
     }
 
@@ -298,8 +310,13 @@ class DeadLetterGroupsTest extends QueueFixture {
             EndpointMessages dead = other.administration("default").messages(EndpointKind.QUEUE, DMQ);
             Awaitility.await().until(() -> dead.count() == 2);
 
+            String lineId = dead.countDeadLetters(DeadLetterFilter.NONE, ENOUGH)
+                    .groups()
+                    .get(0)
+                    .id();
             String id = dead.after(0, 1).get(0).deadLetterGroupId();
-            assertThat(dead.countDeadLetters(DeadLetterFilter.NONE, ENOUGH).groups())
+            assertThat(dead.countDeadLetters(new DeadLetterFilter("", lineId), ENOUGH)
+                            .groups())
                     .extracting(DeadLetterGroup::id)
                     .containsExactly(id);
             assertThat(dead.actOnSelected(

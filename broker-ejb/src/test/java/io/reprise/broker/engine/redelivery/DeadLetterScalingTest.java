@@ -14,7 +14,6 @@ import io.reprise.broker.model.management.DeadLetterGroup;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.search.MessageSearch;
-import io.reprise.broker.model.spi.LineQuery;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -29,7 +28,6 @@ class DeadLetterScalingTest {
     private static final int SOURCES = 10;
     private static final int CAUSES = 5;
     private static final int PER_COMMIT = 500;
-    private static final DeadLetterFilter LINES = new LineQuery("", "").asFilter();
     private static final Duration ENOUGH = Duration.ofMinutes(10);
 
     private final ScalingBroker broker = new ScalingBroker(ScalingBroker.Data.TIDY);
@@ -79,7 +77,7 @@ class DeadLetterScalingTest {
         broker.reopen();
         String label = letters + " dead letters, ";
         EndpointMessages dead = messages(EndpointName.DEAD_MESSAGE_QUEUE.text());
-        Runnable count = () -> dead.countDeadLetters(LINES, ENOUGH);
+        Runnable count = () -> dead.countDeadLetters(DeadLetterFilter.NONE, ENOUGH);
         long heapBefore = heapWithoutCache();
         report(label + "first count, s", ScalingBroker.seconds(count));
         report(label + "index, B per letter", (double) (heapWithoutCache() - heapBefore) / letters);
@@ -87,7 +85,7 @@ class DeadLetterScalingTest {
                 report(label + "repeated count, µs", micros(0.5, 3_000, count)),
                 report(label + "count after a change, µs", microsAfterChange(dead, count)),
                 report(label + "newest 25 of a source, µs", micros(0.5, 3_000, () -> dead.twinsOf(newest(dead, 25)))));
-        assertThat(dead.countDeadLetters(LINES, ENOUGH).groups())
+        assertThat(dead.countDeadLetters(DeadLetterFilter.NONE, ENOUGH).groups())
                 .extracting(DeadLetterGroup::messages)
                 .hasSize(SOURCES * CAUSES)
                 .containsOnly(letters / SOURCES / CAUSES);

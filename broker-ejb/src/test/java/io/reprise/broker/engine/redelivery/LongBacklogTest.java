@@ -3,8 +3,10 @@ package io.reprise.broker.engine.redelivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.QueueFixture;
+import io.reprise.broker.model.management.DeadLetterFilter;
 import io.reprise.broker.model.management.DeadLetterGroup;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +20,9 @@ class LongBacklogTest extends QueueFixture {
         publishMany(10_007);
         messages("q").deadLetter("");
 
-        List<DeadLetterGroup> groups = messages(DMQ).deadLetterGroups();
+        List<DeadLetterGroup> groups = messages(DMQ)
+                .countDeadLetters(DeadLetterFilter.NONE, Duration.ofMinutes(5))
+                .groups();
 
         assertThat(groups).extracting(DeadLetterGroup::messages).containsExactly(10_007L);
     }
@@ -31,7 +35,9 @@ class LongBacklogTest extends QueueFixture {
         messages("q").deadLetter("");
         messages("other").deadLetter("");
 
-        assertThat(messages(DMQ).deadLetterGroups())
+        assertThat(messages(DMQ)
+                        .countDeadLetters(DeadLetterFilter.NONE, Duration.ofMinutes(5))
+                        .groups())
                 .allMatch(group -> group.sample().isPresent())
                 .extracting(DeadLetterGroup::messages)
                 .containsExactly(1_200L, 1L);
@@ -46,7 +52,7 @@ class LongBacklogTest extends QueueFixture {
         long first = Collections.min(broker.messageIdsOn(DMQ));
         long last = Collections.max(broker.messageIdsOn(DMQ));
 
-        assertThat(messages(DMQ).deadLetterTwins()).isEqualTo(Map.of(first, last, last, first));
+        assertThat(messages(DMQ).twinsOf(List.of(first, last))).isEqualTo(Map.of(first, last, last, first));
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayRequest;
@@ -19,6 +20,7 @@ import io.reprise.broker.model.replay.ReplayStatus;
 import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.topic.TopicName;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -75,7 +77,7 @@ class ReplayResultTest {
         assertThat(status(broker))
                 .extracting(ReplayStatus::deadLetteredMsgs, ReplayStatus::discardedMsgs)
                 .containsExactly(2L, 1L);
-        assertThat(messages("#DEAD_MSG_QUEUE").deadLetterTwins()).isEqualTo(Map.of(5L, 7L, 7L, 5L));
+        assertThat(messages("#DEAD_MSG_QUEUE").twinsOf(List.of(5L, 6L, 7L))).isEqualTo(Map.of(5L, 7L, 7L, 5L));
         replay(broker);
         assertThat(status(broker).deadLetteredMsgs()).isZero();
     }
@@ -97,7 +99,9 @@ class ReplayResultTest {
             await().until(() -> vpn.messages(EndpointKind.QUEUE, "q").deadLetter("") == 1);
 
             await().until(() -> status(TestClient.of(other)).deadLetteredMsgs() == 1);
-            assertThat(vpn.messages(EndpointKind.QUEUE, "#DEAD_MSG_QUEUE").deadLetterTwins())
+            EndpointMessages dead = vpn.messages(EndpointKind.QUEUE, "#DEAD_MSG_QUEUE");
+            assertThat(dead.twinsOf(
+                            dead.after(0, 9).stream().map(MessageView::msgId).toList()))
                     .hasSize(2);
         }
     }

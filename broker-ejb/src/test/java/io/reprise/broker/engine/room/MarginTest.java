@@ -15,7 +15,6 @@ import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
-import io.reprise.broker.model.spi.memory.SharedRoom;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -26,6 +25,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The work that may go on at a limit cannot take all the room, and the small queue keeps working. */
 class MarginTest extends RoomFixture {
+    private static final String HEAP_USED_UP = "the server's stored messages have used up reprise.engine.backlogMemory";
+    private static final String RESERVED = "is kept for endpoints that hold little";
+
     private static final long LIMIT_BYTES = 100_000;
     private static final String ORDERS = "orders";
 
@@ -60,7 +62,7 @@ class MarginTest extends RoomFixture {
             }
             return limit.to(queue);
         });
-        assertThat(SharedRoom.refused(refusal.code(), refusal.text())).isTrue();
+        assertThat(refusal.keepsRoom()).isTrue();
         assertThat(usage().memory().usedBytes()).isLessThan(LIMIT_BYTES * 125 / 100);
         assertThat(usage().sizeBytes()).isLessThanOrEqualTo(950_000);
         assertSmallQueueWorks();
@@ -126,7 +128,7 @@ class MarginTest extends RoomFixture {
         // A message with a group takes several times the heap of one without.
         Rejected refusal = passOnUntilRefused(ORDERS, message(STALLED, 10).property("JMSXGroupID", "k"));
 
-        assertThat(refusal.text()).startsWith("queue 'invoices' refused").contains(SharedRoom.HEAP_USED_UP);
+        assertThat(refusal.text()).startsWith("queue 'invoices' refused").contains(HEAP_USED_UP);
         assertThat(usage().memory().keptBytes()).isBetween(2 * LIMIT_BYTES, 2 * LIMIT_BYTES + 1_000);
         assertSmallQueueWorks();
     }
@@ -138,7 +140,7 @@ class MarginTest extends RoomFixture {
 
         Rejected refusal = passOnUntilRefused(ORDERS, message(STALLED, resultBytes));
 
-        assertThat(refusal.text()).startsWith("queue 'invoices' refused").contains(SharedRoom.RESERVED);
+        assertThat(refusal.text()).startsWith("queue 'invoices' refused").contains(RESERVED);
         assertThat(usage().sizeBytes()).isBetween(endBytes, endBytes + 30_000).isLessThanOrEqualTo(990_000);
         assertSmallQueueWorks();
     }
@@ -154,7 +156,7 @@ class MarginTest extends RoomFixture {
         assertThat(send(200, 1, message(OFFLINE, 5_000))).isEqualTo(200);
 
         assertThat(usage().sizeBytes()).isEqualTo(endBytes);
-        assertThat(alarm(AlarmCode.MESSAGES_DISCARDED)).contains(SharedRoom.RESERVED);
+        assertThat(alarm(AlarmCode.MESSAGES_DISCARDED)).contains(RESERVED);
         assertSmallQueueWorks();
     }
 
@@ -171,7 +173,7 @@ class MarginTest extends RoomFixture {
         send(count, 100, message(OFFLINE, 10).deliveryMode(DeliveryMode.NON_PERSISTENT));
 
         assertThat(usage().memory().keptBytes() * 100 / LIMIT_BYTES).isBetween(endPercent, endPercent + 1);
-        assertThat(alarm(AlarmCode.MESSAGES_DISCARDED)).contains(SharedRoom.HEAP_USED_UP);
+        assertThat(alarm(AlarmCode.MESSAGES_DISCARDED)).contains(HEAP_USED_UP);
         assertSmallQueueWorks();
     }
 

@@ -3,10 +3,10 @@ package io.reprise.broker.engine.simulation;
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.DeadLetterCounts;
+import io.reprise.broker.model.management.DeadLetterFilter;
 import io.reprise.broker.model.management.DeadLetterGroup;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageView;
-import io.reprise.broker.model.spi.LineQuery;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -26,27 +26,23 @@ final class DeadLetterGroupCounts implements Invariant {
             return;
         }
         EndpointMessages dead = world.monitor().messages(EndpointKind.QUEUE, Ledger.DEAD);
-        List<DeadLetterGroup> groups = dead.deadLetterGroups();
-        Map<String, Long> listed = new HashMap<>();
         Map<String, Map<String, Long>> listedTexts = new HashMap<>();
         for (List<MessageView> page = dead.after(0, PAGE_SIZE);
                 !page.isEmpty();
                 page = dead.after(page.get(page.size() - 1).msgId(), PAGE_SIZE)) {
-            page.forEach(message -> listed.merge(message.deadLetterGroupId(), 1L, Long::sum));
-            page.forEach(message -> addText(message, failureAtDeath(message, groups), listedTexts));
+            page.forEach(message -> addText(message, failureAtDeath(message, dead), listedTexts));
         }
-        Map<String, Long> counted =
-                groups.stream().collect(Collectors.toMap(DeadLetterGroup::id, DeadLetterGroup::messages));
-        Violation.check(counted.equals(listed), "dead-letter groups", "counted %s, but listed %s", counted, listed);
         checkLines(dead, listedTexts);
         checkedCommitNo = world.lastCommitNo();
     }
 
-    /** A delivery from the dead message queue can fail too. The message then shows that failure, and its group's sample the first. */
-    private static Optional<DeliveryFailure> failureAtDeath(MessageView message, List<DeadLetterGroup> groups) {
-        return groups.stream()
-                .filter(group -> message.deliveryCount() > 0 && group.id().equals(message.deadLetterGroupId()))
-                .flatMap(group -> group.sample().stream())
+    /** A delivery from the dead message queue can fail too. The message then shows that failure, and its text's sample the first. */
+    private static Optional<DeliveryFailure> failureAtDeath(MessageView message, EndpointMessages dead) {
+        if (message.deliveryCount() == 0 || message.deadLetter().isEmpty()) {
+            return message.lastFailure();
+        }
+        return count(dead, message.deadLetterGroupId()).groups().stream()
+                .flatMap(text -> text.sample().stream())
                 .findFirst()
                 .orElse(message)
                 .lastFailure();
@@ -57,7 +53,7 @@ final class DeadLetterGroupCounts implements Invariant {
         message.deadLetter()
                 .ifPresent(
                         death -> lines.computeIfAbsent(DeadLetterGroup.lineIdOf(death, failure), id -> new HashMap<>())
-                                .merge(DeadLetterGroup.patternIdOf(death, failure), 1L, Long::sum));
+                                .merge(message.deadLetterGroupId(), 1L, Long::sum));
     }
 
     private static void checkLines(EndpointMessages dead, Map<String, Map<String, Long>> listed) {
@@ -78,8 +74,8 @@ final class DeadLetterGroupCounts implements Invariant {
         Violation.check(counted.equals(sizes), "dead-letter lines", "counted %s, but listed %s", counted, sizes);
     }
 
-    private static DeadLetterCounts count(EndpointMessages dead, String lineId) {
-        return dead.countDeadLetters(new LineQuery("", lineId).asFilter(), Duration.ofHours(1));
+    private static DeadLetterCounts count(EndpointMessages dead, String groupId) {
+        return dead.countDeadLetters(new DeadLetterFilter("", groupId), Duration.ofHours(1));
     }
 
     private static Map<String, Long> sizesOf(DeadLetterCounts counts) {

@@ -11,15 +11,22 @@ public class BrokerException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final ErrorCode code;
+    private final boolean keepsRoom;
 
     public BrokerException(ErrorCode code, String message) {
+        this(code, message, false);
+    }
+
+    public BrokerException(ErrorCode code, String message, boolean keepsRoom) {
         super(ErrorText.truncate(String.valueOf(message), ErrorText.MAX_LENGTH));
         this.code = code;
+        this.keepsRoom = keepsRoom;
     }
 
     public BrokerException(ErrorCode code, String message, @Nullable Throwable cause) {
         super(ErrorText.truncate(String.valueOf(message), ErrorText.MAX_LENGTH), cause);
         this.code = code;
+        this.keepsRoom = false;
     }
 
     /**
@@ -38,5 +45,13 @@ public class BrokerException extends RuntimeException {
 
     public ErrorCode code() {
         return code;
+    }
+
+    /**
+     * Whether a send was refused to keep room for other endpoints: by the limit for backlogs on the heap, or by the VPN's reserve. These
+     * refusals share {@link ErrorCode#VPN_QUOTA_EXCEEDED} with the VPN's quotas.
+     */
+    public boolean keepsRoom() {
+        return keepsRoom;
     }
 }

@@ -9,8 +9,15 @@ import java.util.Optional;
  * @param vpnName the affected VPN
  * @param subject the display name of the affected object; empty for the VPN itself
  * @param detail describes the problem
+ * @param teamDetail the detail for a user with roles for single VPNs. It says nothing of other VPNs or their users
  * @param since when the alarm was raised
  * @param cleared when it was cleared; empty while it is active
  */
 public record AlarmView(
-        AlarmCode code, String vpnName, String subject, String detail, Instant since, Optional<Instant> cleared) {}
+        AlarmCode code,
+        String vpnName,
+        String subject,
+        String detail,
+        String teamDetail,
+        Instant since,
+        Optional<Instant> cleared) {}

@@ -66,27 +66,6 @@ public interface EndpointMessages {
     void retryOne(long msgId);
 
     /**
-     * Groups all messages by cause, into at most 100 groups, largest first. A last group with an empty id counts all other
-     * messages, if there are any.
-     */
-    @Forwarded(QUERY)
-    default List<DeadLetterGroup> deadLetterGroups() {
-        throw new UnsupportedOperationException("deadLetterGroups");
-    }
-
-    /**
-     * Finds the dead letters that are the same published message from the same endpoint, as after a replay that failed again. It examines
-     * the oldest 100,000 messages.
-     *
-     * @return by the id of each such message, the id of its oldest twin
-     */
-    @Forwarded(QUERY)
-    @SinceLevel(2)
-    default Map<Long, Long> deadLetterTwins() {
-        throw new UnsupportedOperationException("deadLetterTwins");
-    }
-
-    /**
      * Replaces a dead letter with a new message on its source endpoint, in one commit, and returns the new id. The message has the given body,
      * the original's headers and properties, and the original's {@code replicationGroupMsgId} in the property {@code RepriseEditedFrom}.
      *
@@ -129,8 +108,9 @@ public interface EndpointMessages {
     }
 
     /**
-     * Groups the matching dead letters by cause, into at most 1,000 groups. The broker reads each message's cause once. If the time limit ends
-     * that early, the result says so, and the next call continues.
+     * Counts the matching dead letters by line, and lists the 1,000 largest lines. If the filter names a line or a text, it counts by text, and
+     * lists the five most frequent. The broker reads each message's cause once. If the time limit ends that early, the result says so, and the
+     * next call continues.
      */
     @Forwarded(QUERY)
     @SinceLevel(6)
@@ -155,7 +135,11 @@ public interface EndpointMessages {
         throw new UnsupportedOperationException("find");
     }
 
-    /** Like {@link #deadLetterTwins}, for some messages, whose twins may be anywhere on the queue. */
+    /**
+     * Finds the dead letters that are the same published message from the same endpoint, as after a replay that failed again.
+     *
+     * @return by the id of each given message that has a twin anywhere on the queue, the id of its oldest twin
+     */
     @Forwarded(QUERY)
     @SinceLevel(6)
     default Map<Long, Long> twinsOf(List<Long> msgIds) {

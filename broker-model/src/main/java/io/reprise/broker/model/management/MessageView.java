@@ -2,7 +2,6 @@ package io.reprise.broker.model.management;
 
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.DeliveryFailure;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import java.util.Optional;
 
@@ -23,7 +22,7 @@ import java.util.Optional;
  * @param deadLetter details of its first dead-lettering, if it is on a dead message queue
  * @param lastFailure the last exception that a consumer threw for it, if known
  * @param pendingAction the action that takes effect when its running attempt ends
- * @param deadLetterGroupId the id of its {@link DeadLetterGroup}; empty if it is not a dead letter
+ * @param deadLetterGroupId the id of its {@linkplain DeadLetterGroup#textIdOf text}; empty if it is not a dead letter
  */
 public record MessageView(
         long msgId,
@@ -40,110 +39,4 @@ public record MessageView(
         Optional<DeadLetter> deadLetter,
         Optional<DeliveryFailure> lastFailure,
         Optional<MessageAction> pendingAction,
-        @SinceLevel(value = 6, optional = true) String deadLetterGroupId) {
-
-    /** Below format level 6, a link carries no group id, and the owner groups by text. */
-    public MessageView {
-        if (deadLetterGroupId.isEmpty() && deadLetter.isPresent()) {
-            deadLetterGroupId = DeadLetterGroup.textIdOf(deadLetter.get(), lastFailure);
-        }
-    }
-
-    /** A message whose group follows from its last failure. */
-    public MessageView(
-            long msgId,
-            ReplicationGroupMsgId replicationGroupMsgId,
-            String topic,
-            int sizeBytes,
-            int priority,
-            long spooledTimeMillis,
-            long expirationMillis,
-            int deliveryCount,
-            MessageState state,
-            long delayedUntilMillis,
-            String heldReason,
-            Optional<DeadLetter> deadLetter,
-            Optional<DeliveryFailure> lastFailure,
-            Optional<MessageAction> pendingAction) {
-        this(
-                msgId,
-                replicationGroupMsgId,
-                topic,
-                sizeBytes,
-                priority,
-                spooledTimeMillis,
-                expirationMillis,
-                deliveryCount,
-                state,
-                delayedUntilMillis,
-                heldReason,
-                deadLetter,
-                lastFailure,
-                pendingAction,
-                deadLetter
-                        .map(death -> DeadLetterGroup.idOf(death, lastFailure))
-                        .orElse(""));
-    }
-
-    /** A message without a pending action. */
-    public MessageView(
-            long msgId,
-            ReplicationGroupMsgId replicationGroupMsgId,
-            String topic,
-            int sizeBytes,
-            int priority,
-            long spooledTimeMillis,
-            long expirationMillis,
-            int deliveryCount,
-            MessageState state,
-            long delayedUntilMillis,
-            String heldReason,
-            Optional<DeadLetter> deadLetter,
-            Optional<DeliveryFailure> lastFailure) {
-        this(
-                msgId,
-                replicationGroupMsgId,
-                topic,
-                sizeBytes,
-                priority,
-                spooledTimeMillis,
-                expirationMillis,
-                deliveryCount,
-                state,
-                delayedUntilMillis,
-                heldReason,
-                deadLetter,
-                lastFailure,
-                Optional.empty());
-    }
-
-    /** A message without a recorded exception. */
-    public MessageView(
-            long msgId,
-            ReplicationGroupMsgId replicationGroupMsgId,
-            String topic,
-            int sizeBytes,
-            int priority,
-            long spooledTimeMillis,
-            long expirationMillis,
-            int deliveryCount,
-            MessageState state,
-            long delayedUntilMillis,
-            String heldReason,
-            Optional<DeadLetter> deadLetter) {
-        this(
-                msgId,
-                replicationGroupMsgId,
-                topic,
-                sizeBytes,
-                priority,
-                spooledTimeMillis,
-                expirationMillis,
-                deliveryCount,
-                state,
-                delayedUntilMillis,
-                heldReason,
-                deadLetter,
-                Optional.empty());
-    }
-}
+        String deadLetterGroupId) {}

@@ -27,8 +27,17 @@ public sealed interface CommitOutcome {
      *
      * @param code the reason
      * @param text names the failed operation, the object, and the actual and allowed values
+     * @param keepsRoom see {@link BrokerException#keepsRoom}
      */
-    record Rejected(ErrorCode code, String text) implements CommitOutcome {}
+    record Rejected(ErrorCode code, String text, boolean keepsRoom) implements CommitOutcome {
+        public Rejected(ErrorCode code, String text) {
+            this(code, text, false);
+        }
+
+        public BrokerException toException() {
+            return new BrokerException(code, text, keepsRoom);
+        }
+    }
 
     /** The work unit may or may not have been stored. Resend it with the same publisher sequence. */
     record Unknown(String text) implements CommitOutcome {}
@@ -45,7 +54,7 @@ public sealed interface CommitOutcome {
             return new Stored(0, admitted.messages());
         }
         if (this instanceof Rejected rejected) {
-            throw new BrokerException(rejected.code(), rejected.text());
+            throw rejected.toException();
         }
         throw new BrokerException(ErrorCode.OUTCOME_UNKNOWN, ((Unknown) this).text());
     }

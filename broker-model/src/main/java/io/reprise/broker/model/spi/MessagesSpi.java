@@ -4,7 +4,6 @@ import io.reprise.broker.model.management.ActionCounts;
 import io.reprise.broker.model.management.ActionOutcome;
 import io.reprise.broker.model.management.DeadLetterCounts;
 import io.reprise.broker.model.management.DeadLetterFilter;
-import io.reprise.broker.model.management.DeadLetterGroup;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.management.MessageMatches;
@@ -24,12 +23,6 @@ public interface MessagesSpi extends EndpointMessages {
 
     @Override
     MessageMatches search(MessageSearch search);
-
-    @Override
-    List<DeadLetterGroup> deadLetterGroups();
-
-    @Override
-    Map<Long, Long> deadLetterTwins();
 
     @Override
     RetryResult retryGroup(String groupId);

@@ -60,6 +60,7 @@ class EventsDocumentTest {
                         "v",
                         "queue 'q'",
                         "2",
+                        "2",
                         Instant.ofEpochSecond(1),
                         Optional.of(Instant.ofEpochSecond(3))));
         assertThat(alarms.list("other")).isEmpty();

@@ -23,15 +23,17 @@ public final class JmsErrors {
     /** Returns the exception for a write that was rejected or whose outcome is unknown. */
     static JMSException of(CommitOutcome outcome) {
         return outcome instanceof CommitOutcome.Rejected rejected
-                ? of(rejected.code(), rejected.text(), null)
+                ? of(rejected.code(), rejected.text(), causeOf(rejected))
                 : unknown(outcome);
     }
 
     /** Returns the exception for a commit that rolled back or has an unknown outcome [JMS 3.1 §6.2.7]. */
     static JMSException ofCommit(CommitOutcome outcome) {
         if (outcome instanceof CommitOutcome.Rejected rejected) {
-            return new TransactionRolledBackException(
-                    rejected.text(), rejected.code().slug());
+            return withCause(
+                    new TransactionRolledBackException(
+                            rejected.text(), rejected.code().slug()),
+                    causeOf(rejected));
         }
         return unknown(outcome);
     }
@@ -46,7 +48,15 @@ public final class JmsErrors {
     }
 
     private static JMSException of(ErrorCode code, @Nullable String text, @Nullable BrokerException cause) {
-        JMSException result = withoutCause(code, text);
+        return withCause(withoutCause(code, text), cause);
+    }
+
+    /** A JMSException has only a code and a text, so a rejection that says more becomes its cause. */
+    private static @Nullable BrokerException causeOf(CommitOutcome.Rejected rejected) {
+        return rejected.keepsRoom() ? rejected.toException() : null;
+    }
+
+    private static JMSException withCause(JMSException result, @Nullable BrokerException cause) {
         if (cause != null) {
             result.initCause(cause);
             result.setLinkedException(cause);

@@ -26,7 +26,7 @@ public final class XaFailure {
                 : outcome.toString();
         XAException result = of(code, "branch " + id + ": " + text);
         if (outcome instanceof CommitOutcome.Rejected rejected) {
-            result.initCause(new BrokerException(rejected.code(), rejected.text()));
+            result.initCause(rejected.toException());
         } else if (outcome instanceof CommitOutcome.Unknown unknown) {
             result.initCause(new BrokerException(ErrorCode.OUTCOME_UNKNOWN, unknown.text()));
         }

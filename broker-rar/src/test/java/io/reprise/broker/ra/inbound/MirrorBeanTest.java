@@ -9,7 +9,6 @@ import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.AlarmView;
 import io.reprise.broker.model.spi.management.Activations;
 import io.reprise.broker.model.spi.management.Alarms;
-import io.reprise.broker.model.spi.management.DeployedApplication;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
 import io.reprise.broker.ra.fake.ManualAdapterExecutor;
@@ -148,8 +147,8 @@ class MirrorBeanTest {
         start();
 
         assertThat(broker.shared(Activations.class, Activations::new).ofType(EndpointActivation.class))
-                .map(activation -> activation.profile().describe().endpointName())
-                .containsExactly(DeployedApplication.Bean.MIRROR);
+                .map(activation -> activation.profile().describe().mirror())
+                .containsExactly(true);
     }
 
     @Test

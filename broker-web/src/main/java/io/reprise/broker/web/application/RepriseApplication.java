@@ -28,7 +28,7 @@ import io.reprise.broker.web.management.client.RunningDeliveryResource;
 import io.reprise.broker.web.management.endpoint.MonitorEndpoints;
 import io.reprise.broker.web.management.endpoint.RecentTrafficResource;
 import io.reprise.broker.web.management.endpoint.SettingResource;
-import io.reprise.broker.web.management.message.DeadLetterGroupResource;
+import io.reprise.broker.web.management.message.DeadLetterLineResource;
 import io.reprise.broker.web.management.message.EndpointActions;
 import io.reprise.broker.web.management.message.ErasureResource;
 import io.reprise.broker.web.management.message.MessageHistories;
@@ -110,7 +110,7 @@ public final class RepriseApplication extends Application {
                 new Messages(),
                 new MessageHistories(),
                 new RouteResource(),
-                new DeadLetterGroupResource(),
+                new DeadLetterLineResource(),
                 new ActivationResource(),
                 new RunningDeliveryResource(),
                 new ConnectionResource(),

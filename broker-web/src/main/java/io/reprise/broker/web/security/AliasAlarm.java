@@ -18,7 +18,7 @@ import io.reprise.broker.web.broker.ObjectPages;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.wildfly.security.auth.server.RealmUnavailableException;
@@ -68,18 +68,23 @@ record AliasAlarm(BrokerSpi broker, RealmUsers users, InstantSource clock, Set<S
     private void check(String vpn, String user, Alarms alarms) {
         try {
             broker.requireStarted(vpn);
-            // TeamAlarmDetail removes the user, who may belong to another team.
-            Map<String, String> details = restrictedUsernames(broker.administration(vpn))
-                    .findFirst()
-                    .map(name -> Map.of(
-                            "",
-                            "The VPN is open and restricts the client username '" + name + "', but the realm of user '"
-                                    + user + "' supplies no reprise-username"))
-                    .orElse(Map.of());
-            alarms.set(CODE, vpn, details, clock.instant());
+            Optional<String> restricted =
+                    restrictedUsernames(broker.administration(vpn)).findFirst();
+            if (restricted.isEmpty()) {
+                alarms.clear(CODE, vpn, "", clock.instant());
+                return;
+            }
+            // The user may belong to another team.
+            String detail = describe(restricted.get(), "the realm of user '" + user + "'");
+            alarms.raise(CODE, vpn, "", detail, describe(restricted.get(), "a user's realm"), clock.instant());
         } catch (BrokerException down) {
             // It admits no clients now, and keeps its alarm.
         }
+    }
+
+    private static String describe(String username, String realm) {
+        return "The VPN is open and restricts the client username '" + username + "', but " + realm
+                + " supplies no reprise-username";
     }
 
     private static Stream<String> restrictedUsernames(AdministrationSpi vpn) {

@@ -313,7 +313,7 @@ final class ActionOperations {
     private static Schema<?> selection(String subject) {
         return Fields.of(subject + " Set selector or groupId; without either, all match.")
                 .text("selector", "A Jakarta Messaging selector.")
-                .text("groupId", "A line or a text from deadLetterLines, or a group from deadLetterGroups.")
+                .text("groupId", "A line or a text from deadLetterLines.")
                 .number(
                         "throughMsgId",
                         "The highest msgId to take, which spares the messages that arrived after a count.")

@@ -41,7 +41,7 @@ final class Envelopes {
                         .flag("timeLimitReached", "Whether a search stopped before it filled the page.")
                         .number(
                                 "uncountedMsgCount",
-                                "Present while deadLetterGroups or deadLetterLines is incomplete: the messages still to be counted. Repeat the request.")
+                                "Present while deadLetterLines is incomplete: the messages still to be counted. Repeat the request.")
                         .add(
                                 "warnings",
                                 new ArraySchema().items(new StringSchema()),

@@ -46,7 +46,7 @@ class ForeignNamesTest {
                     .deploy(
                             name + ".war",
                             new DeployedApplication.Bean(
-                                    SECRET + ".Bean", "other", EndpointKind.QUEUE, "hires", List.of(SECRET)));
+                                    SECRET + ".Bean", "other", EndpointKind.QUEUE, "hires", List.of(SECRET), false));
         }
         arrange("PUT", FOREIGN + "/replayLogs/hires", "{'ingressEnabled':true,'egressEnabled':true,'maxSpoolUsage':1}");
         arrange("PUT", FOREIGN + "/queues/hires", "{'ingressEnabled':true,'egressEnabled':true,'owner':'payslip'}");

@@ -357,13 +357,7 @@ final class ManagementOperations {
                                 "Lists the alarms of all VPNs, even while the database is down.")
                         .list("MonitorMsgVpnAlarm"),
                 Description.of(
-                                "DeadLetterGroupResource.list",
-                                "Groups the dead letters on a queue by cause, largest group first.")
-                        .withLast(List.of(Parameters.timeLimit()))
-                        .except("topicEndpoints")
-                        .list("MonitorMsgVpnQueueDeadLetterGroup"),
-                Description.of(
-                                "DeadLetterGroupResource.listLines",
+                                "DeadLetterLineResource.listLines",
                                 "Lists the lines that threw a queue's dead letters, largest first, each with its most frequent texts.")
                         .withLast(List.of(Parameters.timeLimit()))
                         .except("topicEndpoints")

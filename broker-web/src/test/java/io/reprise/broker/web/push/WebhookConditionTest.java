@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.management.DeadLetterFilter;
 import io.reprise.broker.model.management.EndpointCondition;
 import io.reprise.broker.model.management.EndpointHealth;
 import io.reprise.broker.model.management.EndpointMessages;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -58,7 +60,10 @@ class WebhookConditionTest extends PushFixture {
         assertThat(failure.summary()).startsWith("answered 500: Kein Lager für xxx");
 
         hook.respondWith(200, "");
-        dead.retryGroup(dead.deadLetterGroups().get(0).id());
+        dead.retryGroup(dead.countDeadLetters(DeadLetterFilter.NONE, Duration.ofMinutes(5))
+                .groups()
+                .get(0)
+                .id());
         eventually(() -> statistics(BINDING).ackedMsgs() == 2);
         assertThat(health().condition()).isEqualTo(EndpointCondition.OK);
     }

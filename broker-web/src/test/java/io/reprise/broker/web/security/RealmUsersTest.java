@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.reprise.broker.engine.fixture.Acl;
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.management.AlarmView;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.object.ObjectKind;
@@ -101,6 +102,10 @@ class RealmUsersTest {
 
             users.of(logIn("secret"));
             assertThat(alarmedVpns(alarm)).containsExactly("hr");
+            AlarmView raised =
+                    broker.shared(Alarms.class, Alarms::new).list("hr").get(0);
+            assertThat(raised.detail()).contains("username 'till'", "the realm of user '");
+            assertThat(raised.teamDetail()).contains("username 'till'").doesNotContain("of user");
 
             broker.administration("hr").changeVpn(VpnSettings.DEFAULTS.with(VpnAttributes.CLOSED, true), -1);
             assertThat(alarmedVpns(alarm)).isEmpty();

@@ -174,7 +174,7 @@ class FailureTextsTest {
                 Map<String, String> texts = new HashMap<>();
                 for (String value : values) {
                     DeliveryFailure failure = failureOf(cause, value);
-                    texts.put(DeadLetterGroup.patternIdOf(DEATH, Optional.of(failure)), failure.message());
+                    texts.put(DeadLetterGroup.textIdOf(DEATH, Optional.of(failure)), failure.message());
                 }
                 softly.assertThat(texts).as("one cause").hasSize(1);
                 texts.forEach((id, text) -> softly.assertThat(earlier.put(id, text))

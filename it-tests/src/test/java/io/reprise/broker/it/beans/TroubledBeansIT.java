@@ -15,11 +15,13 @@ import io.reprise.broker.it.server.WildFlyServer;
 import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.TestSchema;
+import jakarta.json.JsonObject;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -106,7 +108,8 @@ class TroubledBeansIT {
         deployLedger(queue, dataSource, property);
         broker.awaitDrained(queue, WAIT);
 
-        assertThat(api.get(MONITOR + "queues/" + dead + "/deadLetterGroups").column("cause"))
+        assertThat(texts(dead))
+                .map(text -> text.getString("cause"))
                 .satisfiesExactlyInAnyOrder(
                         cause -> assertThat(cause).contains("ConstraintViolationException", "Duplicate entry 'taken'"),
                         cause -> assertThat(cause).contains("DataException", "Data too long for column 'name'"),
@@ -133,7 +136,7 @@ class TroubledBeansIT {
         assertThat(groupSizesAfter("customers", List.of("ann", "bob", "bob"))).containsExactly("2", "1");
 
         String dead = MONITOR + "queues/customers-dead/";
-        String line = api.get(dead + "deadLetterGroups").column("lineGroupId").get(0);
+        String line = api.get(dead + "deadLetterLines").column("groupId").get(0);
         assertThat(api.get(dead + "msgs?where=deadLetterGroupId==" + line).column("msgId"))
                 .hasSize(3);
     }
@@ -144,7 +147,22 @@ class TroubledBeansIT {
         texts.forEach(text -> broker.sendToQueue(queue, text));
         deployLedger(queue, "Xa", "maxSession=15");
         broker.awaitDrained(queue, WAIT);
-        return api.get(MONITOR + "queues/" + queue + "-dead/deadLetterGroups").column("msgCount");
+        return texts(queue + "-dead").stream()
+                .map(text -> text.getInt("msgCount"))
+                .sorted(Comparator.reverseOrder())
+                .map(String::valueOf)
+                .toList();
+    }
+
+    private static List<JsonObject> texts(String deadQueue) {
+        return api
+                .get(MONITOR + "queues/" + deadQueue + "/deadLetterLines")
+                .json()
+                .getJsonArray("data")
+                .getValuesAs(JsonObject.class)
+                .stream()
+                .flatMap(line -> line.getJsonArray("texts").getValuesAs(JsonObject.class).stream())
+                .toList();
     }
 
     @Test

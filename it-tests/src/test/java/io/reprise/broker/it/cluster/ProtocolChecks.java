@@ -55,7 +55,7 @@ public record ProtocolChecks(ClusterNode owner, ClusterNode other, ApplicationUs
                 .extracting(node -> node.asJsonObject().getString("state"))
                 .containsExactly("member", "member");
         assertThat(owner.client().depth("checks.managed")).isOne();
-        for (String view : List.of("", "/msgs", "/txFlows", "/subscriptions", "/deadLetterGroups")) {
+        for (String view : List.of("", "/msgs", "/txFlows", "/subscriptions", "/deadLetterLines")) {
             call(other, "GET", "SEMP/v2/monitor/msgVpns/default/queues/checks.managed" + view, "");
         }
         for (String list : List.of("queues", "clients", "alarms", "replayLogs", "transactions", "mqttSessions")) {

@@ -3,19 +3,15 @@ package io.reprise.broker.cli.endpoint;
 import io.reprise.broker.cli.connection.BrokerHttp;
 import io.reprise.broker.cli.connection.Semp;
 import io.reprise.broker.cli.connection.Session;
-import io.reprise.broker.cli.terminal.CommandFailure;
-import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.cli.terminal.Table;
 import io.reprise.broker.cli.terminal.Terminal;
 import jakarta.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 record DeadLetterCauses(
         Session session, Endpoint deadQueue, @Nullable String where) {
-    /** If the VPN's owner runs an earlier release, the broker needs time to read the messages. */
-    private static final String LINES = "/deadLetterLines?timeLimit=15";
 
     private static final String ID = "groupId";
     private static final String COUNT = "msgCount";
@@ -34,45 +28,18 @@ record DeadLetterCauses(
     private static final String TEXTS = "texts";
     private static final String INDENT = "  ";
 
-    /** A broker before release 1.6 has only groups. */
-    void printLines() {
-        lines(where)
-                .ifPresentOrElse(
-                        lines -> session.print(
-                                Fields.array(lines), () -> table().print(rows(lines), session.terminal())),
-                        this::printGroups);
-    }
-
-    void printGroups() {
-        List<JsonObject> groups = read("/deadLetterGroups", where);
-        session.print(
-                Fields.array(groups),
-                () -> table().print(
-                                groups.stream()
-                                        .map(group -> Fields.text(group, ID).isEmpty() ? ungrouped(group) : group)
-                                        .toList(),
-                                session.terminal()));
-        noteSharedLines(groups);
+    void print() {
+        List<JsonObject> lines = read(where);
+        session.print(Fields.array(lines), () -> table().print(rows(lines), session.terminal()));
     }
 
     /** Shows a line's texts, and returns how many it has. Empty if the id is not a line's, or the line has one text. */
     Optional<Long> previewTexts(String id, Terminal terminal) {
-        Optional<JsonObject> line = lines((where == null ? "" : where + ",") + Semp.equalTo(ID, id))
-                .flatMap(lines -> lines.stream().findFirst())
+        Optional<JsonObject> line = read((where == null ? "" : where + ",") + Semp.equalTo(ID, id)).stream()
+                .findFirst()
                 .filter(found -> textCount(found) > 1);
         line.ifPresent(found -> table().print(rows(List.of(found)), terminal));
         return line.map(DeadLetterCauses::textCount);
-    }
-
-    private Optional<List<JsonObject>> lines(@Nullable String filter) {
-        try {
-            return Optional.of(read(LINES, filter));
-        } catch (CommandFailure failure) {
-            if (failure.exitCode() != ExitCode.NOT_FOUND) {
-                throw failure;
-            }
-            return Optional.empty();
-        }
     }
 
     private static Table table() {
@@ -92,15 +59,12 @@ record DeadLetterCauses(
     private static List<JsonObject> rows(List<JsonObject> lines) {
         List<JsonObject> rows = new ArrayList<>();
         for (JsonObject line : lines) {
-            List<JsonObject> texts = Fields.rows(line, TEXTS);
             if (Fields.text(line, "deathReason").isEmpty()) {
-                rows.add(ungrouped(line));
+                rows.add(with(line, Map.of(CAUSE, "(not grouped)")));
             } else if (textCount(line) > 1) {
                 rows.addAll(lineWithTexts(line));
             } else {
-                // The text's id spares another text that the line throws later.
-                JsonObject only = texts.isEmpty() ? line : texts.get(0);
-                rows.add(with(only, Map.of(CAUSE, Fields.text(only, CAUSE) + place(only))));
+                rows.add(with(line, Map.of(CAUSE, Fields.text(line, CAUSE) + place(line))));
             }
         }
         return rows;
@@ -129,37 +93,17 @@ record DeadLetterCauses(
         return frame.isEmpty() ? "" : " at " + frame;
     }
 
-    private static JsonObject ungrouped(JsonObject row) {
-        return with(row, Map.of(CAUSE, "(not grouped)"));
-    }
-
     private static JsonObject with(JsonObject row, Map<String, String> changes) {
         Map<String, Object> fields = new HashMap<>(row);
         fields.putAll(changes);
         return Fields.object(fields);
     }
 
-    /** A name in an exception's text splits one cause into many groups, which only a reader can tell from different causes. */
-    private void noteSharedLines(List<JsonObject> groups) {
-        Map<String, List<JsonObject>> byLine = groups.stream()
-                .filter(group -> !Fields.text(group, "lineGroupId").isEmpty())
-                .collect(Collectors.groupingBy(
-                        group -> Fields.text(group, "lineGroupId"), LinkedHashMap::new, Collectors.toList()));
-        byLine.forEach((id, sharing) -> {
-            if (sharing.size() > 1) {
-                session.terminal()
-                        .note(sharing.size() + " groups, including " + Fields.text(sharing.get(0), ID)
-                                + ", were thrown from one line. If they have one cause, select them all with --cause "
-                                + id + ".");
-            }
-        });
-    }
-
     /** Reads a second time only if there is more than one page. */
-    private List<JsonObject> read(String collection, @Nullable String filter) {
-        String path = deadQueue.path() + collection;
-        JsonObject page = session.warn(awaitCount(path + (path.contains("?") ? "&" : "?") + "count=100"
-                + (filter == null ? "" : "&where=" + BrokerHttp.encode(filter))));
+    private List<JsonObject> read(@Nullable String filter) {
+        String path = deadQueue.path() + "/deadLetterLines";
+        JsonObject page = session.warn(
+                awaitCount(path + "?count=100" + (filter == null ? "" : "&where=" + BrokerHttp.encode(filter))));
         return Fields.child(page, "meta").containsKey("paging")
                 ? session.semp().list(path, filter, Long.MAX_VALUE)
                 : Fields.rows(page, "data");

@@ -110,7 +110,10 @@ public record DeadLetterCommands(Session session) {
     void list(
             @Mixin Source source,
             @Mixin MessageList messages,
-            @Option(names = "--cause", paramLabel = "CAUSE_ID", description = "List only this group of 'dead causes'.")
+            @Option(
+                            names = "--cause",
+                            paramLabel = "CAUSE_ID",
+                            description = "List only this line or text of 'dead causes'.")
                     @Nullable
                     String cause) {
         session.print(
@@ -130,40 +133,19 @@ public record DeadLetterCommands(Session session) {
                         .column("EXCEPTION", "cause"));
     }
 
-    enum Level {
-        LINE,
-        TEXT;
-
-        @Override
-        public String toString() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-    }
-
     @Command(description = "List the lines that threw, largest first, each with its most frequent texts.")
-    void causes(
-            @Mixin Source source,
-            @Option(
-                            names = "--by",
-                            paramLabel = "LEVEL",
-                            description =
-                                    "line, or text for a flat list of the 1,000 largest groups. Default: line, but text with --json.")
-                    @Nullable
-                    Level level) {
-        DeadLetterCauses causes =
-                new DeadLetterCauses(session, Endpoint.queue(source.deadQueue(session.semp())), source.where());
-        if (level == null ? session.printsJson() : level == Level.TEXT) {
-            causes.printGroups();
-        } else {
-            causes.printLines();
-        }
+    void causes(@Mixin Source source) {
+        new DeadLetterCauses(session, Endpoint.queue(source.deadQueue(session.semp())), source.where()).print();
     }
 
     @Command(description = "Return dead messages to their source queues. Exits with 1 if some could not be returned.")
     void retry(
             @Mixin Source source,
             @Option(names = "--id", paramLabel = "ID", description = "Retry only this message.") @Nullable Long id,
-            @Option(names = "--cause", paramLabel = "CAUSE_ID", description = "Retry only this group of 'dead causes'.")
+            @Option(
+                            names = "--cause",
+                            paramLabel = "CAUSE_ID",
+                            description = "Retry only this line or text of 'dead causes'.")
                     @Nullable
                     String cause) {
         if (id != null && cause != null) {

@@ -115,10 +115,14 @@ final class BasicCodecs {
         codecs.put(
                 BrokerException.class,
                 ValueCodec.<BrokerException>byLevel(
-                        (out, error, level) -> writeUtf16(
-                                ValueCodec.of(ErrorCode.class).at(level).write(out, error.code()),
-                                String.valueOf(error.getMessage())),
-                        in -> new BrokerException(ValueCodec.of(ErrorCode.class).read(in), readUtf16(in))));
+                        (out, error, level) -> {
+                            writeUtf16(
+                                    ValueCodec.of(ErrorCode.class).at(level).write(out, error.code()),
+                                    String.valueOf(error.getMessage()));
+                            out.writeByte(error.keepsRoom() ? 1 : 0);
+                        },
+                        in -> new BrokerException(
+                                ValueCodec.of(ErrorCode.class).read(in), readUtf16(in), in.readByte() == 1)));
     }
 
     private <T> void add(Class<T> type, BiConsumer<WireWriter, T> writer, Function<WireReader, T> reader) {

@@ -36,7 +36,7 @@ public record ApplicationBean(
                         found.className(),
                         endpointOf(core, found),
                         !found.vpnName().isEmpty(),
-                        found.endpointName().equals(DeployedApplication.Bean.MIRROR),
+                        found.mirror(),
                         new TreeSet<>());
                 String key =
                         bean.label() + bean.endpoint.map(EndpointConfig::label).orElse("") + bean.mirror;

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ApplicationAccessTest extends RecoveryFixture {
     private static final Caller TEAM = Caller.vpnManagement(VPN);
     private static final DeployedApplication.Bean FOREIGN = new DeployedApplication.Bean(
-            "shop.Orders", "shop", EndpointKind.QUEUE, "orders", List.of("Common", "shopDS"));
+            "shop.Orders", "shop", EndpointKind.QUEUE, "orders", List.of("Common", "shopDS"), false);
 
     private TestApplications server() {
         return TestApplications.of(broker.broker());

@@ -260,8 +260,8 @@ class FreshStartTest extends RecoveryFixture {
 
     @Test
     void aMirrorIsAtRiskOnlyIfItsApplicationIsNotRestarted() {
-        DeployedApplication.Bean mirror = new DeployedApplication.Bean(
-                "Prices", VPN, EndpointKind.TOPIC_ENDPOINT, DeployedApplication.Bean.MIRROR, List.of("Shop"));
+        DeployedApplication.Bean mirror =
+                new DeployedApplication.Bean("Prices", VPN, EndpointKind.TOPIC_ENDPOINT, "", List.of("Shop"), true);
         server().deploy("shop.war", bean("Orders", "q", "Shop"), mirror);
         server().deploy("board.war", mirror);
         points().create(pointOf("shop.war"));

@@ -2,16 +2,13 @@ package io.reprise.broker.engine.replay.recovery;
 
 import static io.reprise.broker.engine.fixture.InMemoryCluster.soon;
 import static io.reprise.broker.engine.fixture.TestApplications.bean;
-import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.TestApplications;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
-import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.EndpointNames;
@@ -230,15 +227,5 @@ class RequestAndReplyTest extends RecoveryFixture {
                         () -> points().create(RestorePointRequest.named("all").of(WITHOUT_R)))
                 .hasMessageContaining("only of a recovery, or of an application's restore point");
         assertThat(recoveries().list()).isEmpty();
-    }
-
-    /** Release 1.4 looks up each name of a request like this, before it changes anything. */
-    @Test
-    void anOwnerThatTakesTheRequestForANameRefusesItAndNamesTheRelease() {
-        String asSent = WITHOUT_R.queues().get(0);
-
-        assertThatThrownBy(() -> EndpointName.of(asSent)).isInstanceOf(BrokerException.class);
-        assertThatThrownBy(() -> replays().cancel(MANAGEMENT, EndpointKind.QUEUE, asSent))
-                .hasMessageContaining("needs release 1.5");
     }
 }

@@ -3,6 +3,7 @@ package io.reprise.broker.model.spi.management;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.AlarmView;
+import io.reprise.broker.model.vpn.Broker;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.Optional;
 public final class Alarms {
     private static final System.Logger LOG = SafeLogger.of(Alarms.class);
     private static final int MAX_CLEARED_ALARMS = 100;
+    private static final String ASK_ADMINISTRATOR = "Ask the server's administrator for the cause.";
 
     private final Map<Key, AlarmView> active = new LinkedHashMap<>();
     private final Deque<AlarmView> recentlyCleared = new ArrayDeque<>();
@@ -28,10 +30,21 @@ public final class Alarms {
 
     /** Raises an alarm. If it is already active, only its detail changes. */
     public synchronized void raise(AlarmCode code, String vpn, String subject, String detail, Instant now) {
+        raise(code, vpn, subject, detail, mayNameOtherVpns(code, vpn) ? ASK_ADMINISTRATOR : detail, now);
+    }
+
+    /** The first VPN that meets a fault of the database supplies the text for all. The server's own tasks are listed with the default VPN's. */
+    private static boolean mayNameOtherVpns(AlarmCode code, String vpn) {
+        return code == AlarmCode.DATABASE_AWAY || (code == AlarmCode.TASK_FAILING && vpn.equals(Broker.DEFAULT_VPN));
+    }
+
+    /** Raises an alarm with its own {@link AlarmView#teamDetail}. */
+    public synchronized void raise(
+            AlarmCode code, String vpn, String subject, String detail, String teamDetail, Instant now) {
         Key key = new Key(code, vpn, subject);
         AlarmView previous = active.get(key);
         Instant since = previous == null ? now : previous.since();
-        active.put(key, new AlarmView(code, vpn, subject, detail, since, Optional.empty()));
+        active.put(key, new AlarmView(code, vpn, subject, detail, teamDetail, since, Optional.empty()));
         if (previous == null) {
             LOG.log(System.Logger.Level.WARNING, "[alarm {0}] VPN ''{1}'' {2}: {3}", code.slug(), vpn, subject, detail);
         }
@@ -45,8 +58,8 @@ public final class Alarms {
         if (recentlyCleared.size() == MAX_CLEARED_ALARMS) {
             recentlyCleared.removeFirst();
         }
-        recentlyCleared.addLast(
-                new AlarmView(code, vpn, subject, previous.detail(), previous.since(), Optional.of(now)));
+        recentlyCleared.addLast(new AlarmView(
+                code, vpn, subject, previous.detail(), previous.teamDetail(), previous.since(), Optional.of(now)));
         LOG.log(System.Logger.Level.INFO, "[alarm {0}] VPN ''{1}'' {2}: cleared", code.slug(), vpn, subject);
     }
 

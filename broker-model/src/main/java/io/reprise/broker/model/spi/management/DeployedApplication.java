@@ -26,17 +26,21 @@ public record DeployedApplication(
     /**
      * A message-driven bean.
      *
-     * @param endpointName empty unless the bean has been active on a durable endpoint of this broker since it was deployed; or {@link #MIRROR}
+     * @param endpointName empty unless the bean has been active on a durable endpoint of this broker since it was deployed
      * @param dataSources the JNDI names that its transactions have used since it was activated
+     * @param mirror whether it mirrors snapshots
      */
     @SinceLevel(4)
     public record Bean(
-            String className, String vpnName, EndpointKind kind, String endpointName, List<String> dataSources) {
-        /** The endpoint name of a mirror. No endpoint can have it, so an earlier release sees a bean without one. */
-        public static final String MIRROR = "#MIRROR";
+            String className,
+            String vpnName,
+            EndpointKind kind,
+            String endpointName,
+            List<String> dataSources,
+            boolean mirror) {
 
         public static Bean withoutEndpoint(String className) {
-            return new Bean(className, "", EndpointKind.QUEUE, "", List.of());
+            return new Bean(className, "", EndpointKind.QUEUE, "", List.of(), false);
         }
     }
 }

@@ -67,11 +67,8 @@ public record BeanProfile(
                 className(),
                 destination.vpnName(),
                 destination.kind(),
-                destination.source() == ResolvedDestination.Source.ENDPOINT ? destination.endpointName() : liveName(),
-                resources().distinct().sorted().toList());
-    }
-
-    private String liveName() {
-        return settings.flow().live().filter(live -> live.mirror()).isPresent() ? DeployedApplication.Bean.MIRROR : "";
+                destination.source() == ResolvedDestination.Source.ENDPOINT ? destination.endpointName() : "",
+                resources().distinct().sorted().toList(),
+                settings.flow().live().filter(live -> live.mirror()).isPresent());
     }
 }

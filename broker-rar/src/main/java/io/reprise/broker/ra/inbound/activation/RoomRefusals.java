@@ -1,11 +1,7 @@
 package io.reprise.broker.ra.inbound.activation;
 
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.spi.memory.SharedRoom;
 import io.reprise.broker.ra.jms.ExceptionChains;
-import jakarta.jms.JMSException;
-import jakarta.jms.JMSRuntimeException;
 
 /** Recognises a delivery that failed because the heap's limit or the VPN's reserve refused a send. Its message is not to blame for that. */
 final class RoomRefusals {
@@ -17,14 +13,6 @@ final class RoomRefusals {
 
     static boolean caused(Throwable failure) {
         return ExceptionChains.of(failure).stream()
-                .anyMatch(cause ->
-                        hasQuotaCode(cause) && SharedRoom.refused(ErrorCode.VPN_QUOTA_EXCEEDED, cause.getMessage()));
-    }
-
-    private static boolean hasQuotaCode(Throwable cause) {
-        String slug = ErrorCode.VPN_QUOTA_EXCEEDED.slug();
-        return (cause instanceof BrokerException broker && broker.code() == ErrorCode.VPN_QUOTA_EXCEEDED)
-                || (cause instanceof JMSException checked && slug.equals(checked.getErrorCode()))
-                || (cause instanceof JMSRuntimeException unchecked && slug.equals(unchecked.getErrorCode()));
+                .anyMatch(cause -> cause instanceof BrokerException refusal && refusal.keepsRoom());
     }
 }

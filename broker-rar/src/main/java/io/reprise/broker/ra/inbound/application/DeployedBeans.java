@@ -39,7 +39,8 @@ record DeployedBeans(Activations activations, DeactivatedBeans deactivated) {
                 bean.endpointName(),
                 bean.dataSources().stream()
                         .flatMap(name -> dataSource(name, deployment).stream())
-                        .toList());
+                        .toList(),
+                bean.mirror());
     }
 
     /** Leaves out the server's connection factories. Two applications can give the same private name to different datasources. */

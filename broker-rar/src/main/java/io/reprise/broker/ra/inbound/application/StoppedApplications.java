@@ -29,6 +29,9 @@ import java.util.stream.Stream;
  */
 @SinceLevel(5)
 final class StoppedApplications {
+    /** The file has this in place of a mirror's endpoint. No endpoint can have the name. */
+    private static final String STORED_MIRROR = "#MIRROR";
+
     private static final System.Logger LOG = SafeLogger.of(StoppedApplications.class);
 
     private final Path file;
@@ -132,7 +135,7 @@ final class StoppedApplications {
         out.writeVarInt(entry.beans().size());
         for (Bean bean : entry.beans()) {
             out.writeString(bean.className()).writeString(bean.vpnName());
-            out.writeString(bean.kind().name()).writeString(bean.endpointName());
+            out.writeString(bean.kind().name()).writeString(bean.mirror() ? STORED_MIRROR : bean.endpointName());
             out.writeVarInt(bean.dataSources().size());
             bean.dataSources().forEach(out::writeString);
         }
@@ -147,11 +150,13 @@ final class StoppedApplications {
     }
 
     private static Bean readBean(WireReader in) {
-        return new Bean(
-                in.readString(),
-                in.readString(),
-                EndpointKind.valueOf(in.readString()),
-                in.readString(),
-                Stream.generate(in::readString).limit(in.readCount()).toList());
+        String className = in.readString();
+        String vpnName = in.readString();
+        EndpointKind kind = EndpointKind.valueOf(in.readString());
+        String endpointName = in.readString();
+        boolean mirror = endpointName.equals(STORED_MIRROR);
+        List<String> dataSources =
+                Stream.generate(in::readString).limit(in.readCount()).toList();
+        return new Bean(className, vpnName, kind, mirror ? "" : endpointName, dataSources, mirror);
     }
 }

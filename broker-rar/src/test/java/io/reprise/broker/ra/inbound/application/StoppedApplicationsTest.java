@@ -25,8 +25,16 @@ class StoppedApplicationsTest {
                 name,
                 "7",
                 new ApplicationServer.Hold("hr", 3),
-                List.of(new DeployedApplication.Bean(
-                        "Hires", beansVpn, EndpointKind.TOPIC_ENDPOINT, "büro 1", List.of("java:/a", "java:/b"))));
+                List.of(
+                        new DeployedApplication.Bean(
+                                "Hires",
+                                beansVpn,
+                                EndpointKind.TOPIC_ENDPOINT,
+                                "büro 1",
+                                List.of("java:/a", "java:/b"),
+                                false),
+                        new DeployedApplication.Bean(
+                                "Prices", beansVpn, EndpointKind.TOPIC_ENDPOINT, "", List.of(), true)));
     }
 
     private static StoppedApplications open(Path folder, Alarms alarms) {

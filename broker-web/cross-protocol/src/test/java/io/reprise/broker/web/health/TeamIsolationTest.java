@@ -16,7 +16,6 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.access.Credentials;
 import io.reprise.broker.model.spi.management.Alarms;
-import io.reprise.broker.model.spi.memory.SharedRoom;
 import io.reprise.broker.model.spi.wire.ListenerView;
 import io.reprise.broker.model.spi.wire.Protocol;
 import io.reprise.broker.model.testing.MqttPeer;
@@ -121,7 +120,8 @@ class TeamIsolationTest {
         Map<String, String> pages = pages();
 
         assertThat(refusals)
-                .allSatisfy((client, text) -> assertThat(text).as(client).contains(SharedRoom.HEAP_USED_UP));
+                .allSatisfy((client, text) ->
+                        assertThat(text).as(client).contains("have used up reprise.engine.backlogMemory"));
         assertThat(detail(hanna, "heap-filling"))
                 .contains("refused", "queue 'hires'", "consume or delete its 200 waiting messages");
         pages.putAll(refusals);
@@ -147,7 +147,7 @@ class TeamIsolationTest {
         Alarms alarms = broker.broker().shared(Alarms.class, Alarms::new);
         String aliases = "The VPN is open and restricts the client username 'payroll', but the realm of user '" + MARK
                 + "' supplies no reprise-username";
-        alarms.raise(AlarmCode.ALIASES_UNRESTRICTED, "hr", "", aliases, Instant.now());
+        alarms.raise(AlarmCode.ALIASES_UNRESTRICTED, "hr", "", aliases, "It restricts 'payroll'", Instant.now());
         alarms.raise(
                 AlarmCode.TASK_FAILING,
                 Broker.DEFAULT_VPN,

@@ -52,7 +52,7 @@ public final class EndpointCall extends VpnCall {
         if (api.equals("monitor")) {
             childCollections.addAll(List.of("msgs", "txFlows", "settings", "recentTraffic"));
             if (kind() == EndpointKind.QUEUE) {
-                childCollections.addAll(List.of("deadLetterGroups", "deadLetterLines"));
+                childCollections.add("deadLetterLines");
             }
         }
         return links(childCollections, api, collection().segment(), objectName);

@@ -1,7 +1,9 @@
 package io.reprise.broker.web.management.message;
 
 import io.reprise.broker.model.management.DeadLetterCounts;
+import io.reprise.broker.model.management.DeadLetterFilter;
 import io.reprise.broker.model.management.DeadLetterGroup;
+import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
 import io.reprise.broker.web.semp.AttributeTable;
@@ -9,11 +11,12 @@ import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.Listing;
 import io.reprise.broker.web.semp.Row;
 import io.reprise.broker.web.semp.SearchTime;
-import java.util.HashMap;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -24,60 +27,57 @@ final class DeadLetterLineListing implements Listing {
 
     private final EndpointCall call;
     private final AttributeTable<DeadLetterGroup> attributes;
-    private final MessageSource source;
+    private final EndpointMessages messages;
     private final SearchTime time;
     private final String origin;
     private final RowListing rows;
-    private final Map<String, DeadLetterLine> linesByRow = new HashMap<>();
-    private DeadLetterLine.@Nullable Counts counts;
+    private @Nullable DeadLetterCounts counts;
 
     /** @param origin the endpoint on which the messages failed; empty for any */
     DeadLetterLineListing(
             EndpointCall call,
             AttributeTable<DeadLetterGroup> attributes,
-            MessageSource source,
+            EndpointMessages messages,
             SearchTime time,
             String origin) {
         this.call = call;
         this.attributes = attributes;
-        this.source = source;
+        this.messages = messages;
         this.time = time;
         this.origin = origin;
         this.rows = new RowListing(
                 attributes.columns(),
-                () -> counts().lines().stream().map(this::row).toList());
+                () -> counts().groups().stream().map(this::row).toList());
     }
 
     static Columns withTexts(Columns columns) {
         return columns.and(TEXTS, List.class).and(OTHER_TEXTS, Long.class);
     }
 
-    private DeadLetterLine.Counts counts() {
+    private DeadLetterCounts counts() {
         if (counts == null) {
             EndpointActions.requireQueue(call);
-            counts = source.lines(origin, time);
+            counts = messages.countDeadLetters(new DeadLetterFilter(origin, ""), time.remaining());
         }
         return counts;
     }
 
     /** Rows are sorted by name: the largest line first, and the other messages last. */
-    private Row row(DeadLetterLine line) {
-        DeadLetterGroup all = line.all();
-        Map<String, Object> values = attributes.read(all, call.vpn(), call.name());
-        if (all.sample().isEmpty()) {
-            values.put(MessageSource.SOURCE, origin);
+    private Row row(DeadLetterGroup line) {
+        Map<String, Object> values = attributes.read(line, call.vpn(), call.name());
+        if (line.id().isEmpty()) {
+            values.put(MessageListing.SOURCE, origin);
+            return new Row("others", values, Map.of());
         }
-        String name = all.sample()
-                .map(sample -> (Long.MAX_VALUE - all.messages()) + " " + all.id() + " " + sample.msgId())
-                .orElse("others");
-        linesByRow.put(name, line);
-        return new Row(name, values, Map.of());
+        return new Row((Long.MAX_VALUE - line.messages()) + " " + line.id(), values, Map.of());
     }
 
     @Override
     public Row loadDetails(Row row) {
-        DeadLetterCounts texts =
-                Objects.requireNonNull(linesByRow.get(row.name())).texts().get();
+        String lineId = String.valueOf(row.attributes().get("groupId"));
+        DeadLetterCounts texts = lineId.isEmpty()
+                ? new DeadLetterCounts(List.of(), 0, 0)
+                : messages.countDeadLetters(new DeadLetterFilter(origin, lineId), Duration.ZERO);
         Map<String, Object> values = new LinkedHashMap<>(row.attributes());
         values.put(
                 TEXTS,
@@ -91,17 +91,35 @@ final class DeadLetterLineListing implements Listing {
 
     @Override
     public Map<String, Object> meta() {
-        return DeadLetterGroupListing.meta(counts().uncountedMessages(), counts().warnings());
+        Map<String, Object> meta = new LinkedHashMap<>();
+        List<String> warnings = new ArrayList<>();
+        long uncounted = counts().uncountedMessages();
+        if (uncounted > 0) {
+            meta.put("uncountedMsgCount", uncounted);
+            warnings.add(String.format(
+                    Locale.ROOT, "The count is incomplete. Messages still to be counted: %,d.", uncounted));
+        }
+        if (counts().unlistedGroups() > 0) {
+            warnings.add(String.format(
+                    Locale.ROOT,
+                    "Only the largest lines are listed. The last row adds up %,d more.",
+                    counts().unlistedGroups()));
+        }
+        if (!warnings.isEmpty()) {
+            meta.put("warnings", warnings);
+        }
+        return meta;
     }
 
     @Override
     public Set<String> indexedFields() {
-        return source.indexedFields(MessageSource.SOURCE);
+        return Set.of(MessageListing.SOURCE);
     }
 
     @Override
     public Listing narrowedTo(Map<String, String> values) {
-        return new DeadLetterLineListing(call, attributes, source, time, values.getOrDefault(MessageSource.SOURCE, ""));
+        return new DeadLetterLineListing(
+                call, attributes, messages, time, values.getOrDefault(MessageListing.SOURCE, ""));
     }
 
     @Override

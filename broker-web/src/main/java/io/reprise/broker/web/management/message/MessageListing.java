@@ -3,6 +3,7 @@ package io.reprise.broker.web.management.message;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.DeadLetterFilter;
+import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageMatches;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.search.MessageSearch;
@@ -19,18 +20,19 @@ import org.jspecify.annotations.Nullable;
 
 /** The messages of an endpoint in id order. A row's name is its message id. {@code search} is null when one message is read. */
 public record MessageListing(
-        MessageSource source,
+        EndpointMessages messages,
         EndpointCall call,
         boolean withContent,
         @Nullable SearchQuery search,
         DeadLetterFilter filter,
         boolean newestFirst)
         implements Listing {
+    static final String SOURCE = "deathEndpointName";
     private static final String GROUP = "deadLetterGroupId";
     /** The highest id that a cursor can hold. */
     private static final long AFTER_NEWEST = 999_999_999_999_999_999L;
     /** Unlike a search, a list fills its page however long that takes. */
-    static final Duration UNLIMITED = Duration.ofDays(1);
+    private static final Duration UNLIMITED = Duration.ofDays(1);
 
     @Override
     public Columns columns() {
@@ -47,8 +49,7 @@ public record MessageListing(
     public Row loadDetails(Row row) {
 
         try {
-            return source.messages()
-                    .content(parseMsgId(row.name()))
+            return messages.content(parseMsgId(row.name()))
                     .map(message -> MessageContentFields.addTo(row, message, true))
                     .orElse(row);
         } catch (BrokerException unreadable) {
@@ -63,32 +64,33 @@ public record MessageListing(
     public Batch readAfter(String afterName, int limit) {
         long fromMsgId = afterName.isEmpty() ? start() : parseMsgId(afterName);
         List<MessageView> views = isPlain()
-                ? source.messages().after(fromMsgId, limit)
+                ? messages.after(fromMsgId, limit)
                 : find(new MessageSearch("", fromMsgId, limit, UNLIMITED)).messages();
-        return Batch.of(MessageRows.rows(call, views, source), limit);
+        return Batch.of(MessageRows.rows(call, views, messages), limit);
     }
 
     private long start() {
         return newestFirst ? AFTER_NEWEST : 0;
     }
 
-    /** Whether the queries that every format level has are enough. */
     private boolean isPlain() {
         return !newestFirst && filter.equals(DeadLetterFilter.NONE);
     }
 
     private MessageMatches find(MessageSearch request) {
-        return isPlain() ? source.messages().search(request) : source.messages().find(filter, request, newestFirst);
+        return isPlain() ? messages.search(request) : messages.find(filter, request, newestFirst);
     }
 
     @Override
     public Set<String> indexedFields() {
-        return source.indexedFields(MessageSource.SOURCE, GROUP);
+        return Set.of(SOURCE, GROUP);
     }
 
     @Override
     public Listing narrowedTo(Map<String, String> values) {
-        return new MessageListing(source, call, withContent, search, MessageSource.filter(values, GROUP), newestFirst);
+        DeadLetterFilter narrowed =
+                new DeadLetterFilter(values.getOrDefault(SOURCE, ""), values.getOrDefault(GROUP, ""));
+        return new MessageListing(messages, call, withContent, search, narrowed, newestFirst);
     }
 
     @Override
@@ -101,13 +103,13 @@ public record MessageListing(
         SearchQuery query = Objects.requireNonNull(search).and(selector);
         return query.applyTo(call, this, this::start, request -> {
             MessageMatches matches = find(request);
-            return new SearchQuery.Found(MessageRows.rows(call, matches.messages(), source), matches.progress());
+            return new SearchQuery.Found(MessageRows.rows(call, matches.messages(), messages), matches.progress());
         });
     }
 
     @Override
     public int total() {
-        long count = isPlain() ? source.messages().count() : source.messages().countMatching(filter);
+        long count = isPlain() ? messages.count() : messages.countMatching(filter);
         return (int) Math.min(count, Integer.MAX_VALUE);
     }
 

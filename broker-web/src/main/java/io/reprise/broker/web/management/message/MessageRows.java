@@ -1,6 +1,7 @@
 package io.reprise.broker.web.management.message;
 
 import io.reprise.broker.model.delivery.DeadLetter;
+import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.web.management.VpnCall;
@@ -63,8 +64,12 @@ public final class MessageRows {
         return message -> message.deadLetter().map(reader).orElse(ifNotDead);
     }
 
-    static List<Row> rows(EndpointCall call, List<MessageView> messages, MessageSource source) {
-        Map<Long, Long> twins = source.twinsOf(messages);
+    static List<Row> rows(EndpointCall call, List<MessageView> messages, EndpointMessages source) {
+        List<Long> dead = messages.stream()
+                .filter(message -> message.deadLetter().isPresent())
+                .map(MessageView::msgId)
+                .toList();
+        Map<Long, Long> twins = dead.isEmpty() ? Map.of() : source.twinsOf(dead);
         return messages.stream()
                 .map(message -> row(call, message, twins.getOrDefault(message.msgId(), 0L)))
                 .toList();

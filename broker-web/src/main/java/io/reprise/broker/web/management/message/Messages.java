@@ -71,7 +71,7 @@ public final class Messages extends EngineResource {
                         UpgradeSpi.of(broker()).level().require(FormatLevel.SIX, "Listing the newest messages first");
                     }
                     return new MessageListing(
-                            source(call),
+                            call.messages(routing, redelivery),
                             call,
                             content,
                             SearchQuery.read(parameters, problems),
@@ -84,11 +84,11 @@ public final class Messages extends EngineResource {
     @Path(MONITOR + "/{msgId}")
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response read(@BeanParam EndpointCall call, @PathParam("msgId") String msgId) {
-        MessageListing listing =
-                new MessageListing(source(call), call, call.maySeePayloads(), null, DeadLetterFilter.NONE, false);
+        MessageListing listing = new MessageListing(
+                call.messages(routing, redelivery), call, call.maySeePayloads(), null, DeadLetterFilter.NONE, false);
         ObjectQuery query = ObjectQuery.read(call.semp(), listing.columns());
-        MessageView message = require(call, listing.source().messages(), MessageListing.parseMsgId(msgId));
-        Row row = MessageRows.rows(call, List.of(message), listing.source()).get(0);
+        MessageView message = require(call, listing.messages(), MessageListing.parseMsgId(msgId));
+        Row row = MessageRows.rows(call, List.of(message), listing.messages()).get(0);
         return query.respond(listing.withContent() ? listing.loadDetails(row) : row)
                 .build();
     }
@@ -170,11 +170,6 @@ public final class Messages extends EngineResource {
                 ? List.of()
                 : List.of("The replay log does not record this correction, so a recovery cannot repeat it. "
                         + "Take a new backup once it has been processed.");
-    }
-
-    private MessageSource source(EndpointCall call) {
-        return new MessageSource(
-                call.messages(routing, redelivery), UpgradeSpi.of(broker()).level());
     }
 
     private static MessageView require(EndpointCall call, EndpointMessages messages, long msgId) {

@@ -46,7 +46,9 @@ public final class AlarmResource extends EngineResource {
             .text("subjectUri", NodeAlarm::subjectUri)
             .text(
                     "detail",
-                    row -> RequestRoles.monitorsServer() ? row.alarm().detail() : TeamAlarmDetail.of(row.alarm()))
+                    row -> RequestRoles.monitorsServer()
+                            ? row.alarm().detail()
+                            : row.alarm().teamDetail())
             .text("whatToDo", row -> row.alarm().code().whatToDo())
             .flag("active", row -> row.alarm().cleared().isEmpty())
             .time("since", row -> row.alarm().since())

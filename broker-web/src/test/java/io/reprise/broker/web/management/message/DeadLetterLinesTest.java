@@ -10,12 +10,8 @@ import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.management.DeadLetterFilter;
 import io.reprise.broker.model.management.EndpointMessages;
-import io.reprise.broker.model.management.MessageMatches;
 import io.reprise.broker.model.publish.WorkUnit;
-import io.reprise.broker.model.search.MessageSearch;
-import io.reprise.broker.model.spi.LineQuery;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
@@ -23,7 +19,6 @@ import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestEngine;
 import io.reprise.broker.web.TestResponse;
 import jakarta.json.JsonObject;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -32,8 +27,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The requests go to a node that does not own the VPN. */
 class DeadLetterLinesTest {
@@ -60,16 +53,12 @@ class DeadLetterLinesTest {
                         TestVpn.filters("t"));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void noNumberOfTextsHidesALine(boolean ownerIsEarlier) {
+    @Test
+    void noNumberOfTextsHidesALine() {
         fail(names(0, 1_050, TARIFF));
         fail(List.of(DIVISION));
         fail(names(1_050, 1_100, TARIFF));
         fail(names(1_070, 1_071, TARIFF));
-        if (ownerIsEarlier) {
-            answerAsRelease15();
-        }
 
         TestResponse answer = get("admin", "deadLetterLines?where=deathEndpointName==q");
 
@@ -80,8 +69,8 @@ class DeadLetterLinesTest {
         List<JsonObject> texts = textsOfFirst(answer);
         assertThat(texts).extracting(text -> text.getInt("msgCount")).containsExactly(2, 1, 1, 1, 1);
         assertThat(texts.get(0).getString("cause")).endsWith("No tariff for customer baha");
-        assertThat(get("admin", "deadLetterGroups?count=1").column("lineGroupId"))
-                .containsExactly(answer.column("groupId").get(0));
+        assertThat(get("admin", "msgs?count=1&order=desc").column("deadLetterGroupId"))
+                .containsExactly(texts.get(0).getString("groupId"));
 
         assertThat(act("retryMsgs", texts.get(0).getString("groupId")).getInt("retriedMsgCount"))
                 .isEqualTo(2);
@@ -90,49 +79,20 @@ class DeadLetterLinesTest {
         assertThat(get("admin", "deadLetterLines").column("cause")).containsExactly(DIVISION.summary());
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void textsWithoutAStackTraceAreOneLineForEachClass(boolean ownerIsEarlier) {
+    @Test
+    void textsWithoutAStackTraceAreOneLineForEachClass() {
         fail(names(0, 7, ""));
         fail(List.of(new DeliveryFailure("java.lang.ArithmeticException", "")));
-        if (ownerIsEarlier) {
-            answerAsRelease15();
-        }
 
         TestResponse answer = get("admin", "deadLetterLines");
 
         assertThat(answer.column("msgCount")).containsExactly("7", "1");
         String id = answer.column("groupId").get(0);
-        if (ownerIsEarlier) {
-            assertThat(id).as("an id that the owner cannot select").isEmpty();
-        } else {
-            assertThat(act("deleteMsgs", id).getInt("deletedMsgCount")).isEqualTo(7);
-        }
+        assertThat(act("deleteMsgs", id).getInt("deletedMsgCount")).isEqualTo(7);
     }
 
     @Test
-    void anEarlierOwnerWhoseMessagesCannotBeReadInTimeGivesExactLinesAndAWarning() {
-        fail(names(0, 1_010, TARIFF));
-        fail(List.of(DIVISION));
-        fail(names(1_010, 1_020, TARIFF));
-        answerAsRelease15();
-        server.spy().intercept(EndpointMessages.class, "find", call -> {
-            MessageSearch first = new MessageSearch("", Long.MAX_VALUE, 1, Duration.ZERO);
-            MessageMatches page =
-                    ((EndpointMessages) call.target()).find(call.argument(DeadLetterFilter.class), first, true);
-            return new MessageMatches(List.of(), page.progress());
-        });
-
-        TestResponse answer = get("admin", "deadLetterLines?timeLimit=1");
-
-        assertThat(answer.column("msgCount")).containsExactly("1020", "1");
-        assertThat(answer.column("deathReason")).containsExactly("redelivery", "");
-        assertThat(answer.text()).contains("runs an earlier release");
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aDeadLetterThatFailsAgainOnItsQueueKeepsItsLine(boolean ownerIsEarlier) {
+    void aDeadLetterThatFailsAgainOnItsQueueKeepsItsLine() {
         fail(List.of(DIVISION));
         fail(names(0, 1_000, TARIFF));
         fail(names(0, 1_000, TARIFF));
@@ -143,9 +103,6 @@ class DeadLetterLinesTest {
             delivery.recordFailure(new DeliveryFailure("java.io.IOException", "The archive is full"));
             session.apply(delivery, DeliveryAction.FAIL);
             soon().until(() -> get("admin", "msgs?count=1").text().contains("The archive is full"));
-        }
-        if (ownerIsEarlier) {
-            answerAsRelease15();
         }
 
         TestResponse answer = get("admin", "deadLetterLines");
@@ -162,17 +119,6 @@ class DeadLetterLinesTest {
 
         assertThat(textsOfFirst(answer)).hasSize(2);
         assertThat(answer.text()).doesNotContain("customer", "Tariffs", "IllegalState");
-    }
-
-    /** That release takes a {@link LineQuery} for a source that does not exist. */
-    private void answerAsRelease15() {
-        server.spy().intercept(EndpointMessages.class, "countDeadLetters", call -> {
-            DeadLetterFilter filter = call.argument(DeadLetterFilter.class);
-            return LineQuery.in(filter).isEmpty()
-                    ? call.proceed()
-                    : ((EndpointMessages) call.target())
-                            .countDeadLetters(new DeadLetterFilter("none", ""), call.argument(Duration.class));
-        });
     }
 
     private static List<DeliveryFailure> names(int from, int to, String frames) {

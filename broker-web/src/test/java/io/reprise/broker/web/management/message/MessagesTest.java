@@ -78,7 +78,10 @@ class MessagesTest {
                 MessageState.DELAYED,
                 9_999,
                 "",
-                deadLetter);
+                deadLetter,
+                Optional.empty(),
+                Optional.empty(),
+                "0123456789ab");
         server.spy()
                 .intercept(
                         EndpointMessages.class,
@@ -93,7 +96,7 @@ class MessagesTest {
                         + "\"topic\":\"t3\",\"size\":10,\"priority\":4,\"spooledTime\":5,\"expiryTime\":8,"
                         + "\"deliveryCount\":2,\"redelivered\":true,\"state\":\"delayed\",\"delayedUntil\":10,"
                         + "\"heldReason\":\"\",\"deathReason\":\"ttl\",\"deathEndpointName\":\"home\","
-                        + "\"deathTime\":4,\"deathCount\":3,\"deadLetterGroupId\":\"" + view.deadLetterGroupId()
+                        + "\"deathTime\":4,\"deathCount\":3,\"deadLetterGroupId\":\"0123456789ab"
                         + "\",\"pendingAction\":\"\",\"twinMsgId\":0}");
     }
 
@@ -250,7 +253,7 @@ class MessagesTest {
         server.vpn().messages(EndpointKind.QUEUE, "eu/mail,1").deadLetter("");
         server.vpn().messages(EndpointKind.QUEUE, "q").deadLetter("size <= 11");
 
-        TestResponse groups = getDead("deadLetterGroups?where=deathEndpointName==q");
+        TestResponse groups = getDead("deadLetterLines?where=deathEndpointName==q");
         assertThat(groups.column("msgCount")).containsExactly("11");
         TestResponse newest = getDead("msgs?where=deathEndpointName==q&order=desc&count=2");
         assertThat(newest.column("topic")).containsExactly("t11", "t10");
@@ -261,7 +264,7 @@ class MessagesTest {
                 .containsExactly("t3", "t1");
         assertThat(getDead("msgs?where=deathEndpointName==eu/mail%5C,1").meta().getInt("count"))
                 .isEqualTo(10_001);
-        assertThat(getDead("deadLetterGroups?where=deathEndpointName==eu*").column("msgCount"))
+        assertThat(getDead("deadLetterLines?where=deathEndpointName==eu*").column("msgCount"))
                 .containsExactly("10001");
         assertThat(server.spy().calls(EndpointMessages.class, "after")).isEmpty();
 
@@ -275,7 +278,7 @@ class MessagesTest {
                 .isZero();
         assertThat(putAction(DMQ_PATH + "/deleteMsgs", "{'groupId':''}").status())
                 .isEqualTo(400);
-        assertThat(getDead("deadLetterGroups").column("msgCount")).containsExactly("10001", "12");
+        assertThat(getDead("deadLetterLines").column("msgCount")).containsExactly("10001", "12");
     }
 
     @Test
@@ -284,7 +287,7 @@ class MessagesTest {
                 .intercept(
                         EndpointMessages.class, "countDeadLetters", call -> new DeadLetterCounts(List.of(), 0, 4_000));
 
-        TestResponse groups = getDead("deadLetterGroups?where=deathEndpointName==q&timeLimit=1");
+        TestResponse groups = getDead("deadLetterLines?where=deathEndpointName==q&timeLimit=1");
 
         assertThat(groups.meta().getInt("uncountedMsgCount")).isEqualTo(4_000);
         assertThat(groups.text()).contains("The count is incomplete");
@@ -305,12 +308,12 @@ class MessagesTest {
         server.vpn().messages(EndpointKind.QUEUE, "other").deadLetter("");
         String path = "SEMP/v2/monitor/" + VPN + "/" + DMQ_PATH;
 
-        TestResponse groups = server.as("monitor").get(path + "/deadLetterGroups");
+        TestResponse groups = server.as("monitor").get(path + "/deadLetterLines");
         String id = groups.column("groupId").get(0);
 
         assertThat(groups.column("msgCount")).containsExactly("10", "2");
         assertThat(groups.text()).doesNotContain("lastStackTrace", "\"cause\"");
-        assertThat(server.as("admin").get(path + "/deadLetterGroups").text()).contains("lastStackTrace");
+        assertThat(server.as("admin").get(path + "/deadLetterLines").text()).contains("lastStackTrace");
         assertThat(server.as("monitor")
                         .get(path + "/msgs?count=50&where=deadLetterGroupId==" + id)
                         .column("msgId"))
