@@ -74,7 +74,14 @@ class ReceiveAfterSendTest {
         ReceivingClient client = ReceivingClient.of(server, "client", "{}");
 
         for (int round = 1; round <= 200; round++) {
-            server.as("client").post("rest/v1/default/QUEUE/q", "m", "Solace-Delivery-Mode", "Non-Persistent");
+            server.as("client")
+                    .post(
+                            "rest/v1/default/QUEUE/q",
+                            "m",
+                            "Content-Type",
+                            "text/plain",
+                            "Solace-Delivery-Mode",
+                            "Non-Persistent");
 
             assertThat(poll(client, 1)).containsExactly(round + "=m");
         }
