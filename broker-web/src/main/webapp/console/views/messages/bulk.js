@@ -4,12 +4,6 @@ import { setQuery } from "../../state/route.js";
 import { number, plural, words } from "../../ui/format.js";
 import { confirmChange, perform } from "../../ui/overlays.js";
 
-const BOUNDED_ACTIONS_LEVEL = 6;
-
-/** Until an upgrade is finalized, an action cannot be limited to the messages that were counted. */
-export const canBoundActions = async () =>
-  (await list("nodes")).rows.some((node) => node.formatLevel >= BOUNDED_ACTIONS_LEVEL);
-
 /** @param {number} [throughMsgId] */
 export const aboutNewcomers = (throughMsgId) =>
   h("p", null, `Messages that arrive from now on are ${throughMsgId === undefined ? "included" : "not included"}.`);
@@ -26,11 +20,9 @@ export const aboutNewcomers = (throughMsgId) =>
  */
 function confirmCounted({ path, origin, where, selection, cause }, { submit, danger, text, run }) {
   perform(async () => {
-    const bounded = await canBoundActions();
-    const order = bounded ? "desc" : undefined;
-    const { rows, count = 0 } = await list(`${path}/msgs`, { where, order, select: "msgId", count: 1 });
+    const { rows, count = 0 } = await list(`${path}/msgs`, { where, order: "desc", select: "msgId", count: 1 });
     if (rows.length === 0) return "None of these dead letters is left.";
-    const throughMsgId = bounded ? rows[0].msgId : undefined;
+    const throughMsgId = rows[0].msgId;
     return confirmChange({
       title: `${submit} ${plural(count, "dead letter")}${origin ? ` from ${origin}` : ""}?`,
       body: [await cause?.(), h("p", null, text), aboutNewcomers(throughMsgId)],

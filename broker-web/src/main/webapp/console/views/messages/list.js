@@ -8,7 +8,7 @@ import { confirmChange, perform } from "../../ui/overlays.js";
 import { placeholder } from "../../ui/states.js";
 import { numberColumn, PagedTable, textColumn, timeColumn } from "../../ui/table.js";
 import { messageActions } from "./actions.js";
-import { aboutNewcomers, canBoundActions } from "./bulk.js";
+import { aboutNewcomers } from "./bulk.js";
 import { ID_COLUMN, openMessage } from "./detail.js";
 import { EXCEPTION_COLUMN, hasFailure } from "./failure.js";
 import { PREVIEW_COLUMN, useMessageList } from "./payload.js";
@@ -28,7 +28,7 @@ export function Messages({ path, name, endpoint }) {
   const release = async () => `Released ${plural((await act(path, "releaseMsgs")).releasedMsgCount, "message")}.`;
   async function purge() {
     // Staged messages can be newer than the newest on the queue.
-    const throughMsgId = endpoint.stagedMsgCount === 0 && (await canBoundActions()) ? endpoint.newestMsgId : undefined;
+    const throughMsgId = endpoint.stagedMsgCount === 0 ? endpoint.newestMsgId : undefined;
     confirmChange({
       title: `Purge ${name}?`,
       body: [

@@ -123,12 +123,6 @@ public final class AheadLoad {
         }
     }
 
-    /** Sends messages that keep each bean of one node busy for about three seconds. */
-    public void sendSlowWork() throws IOException, InterruptedException {
-        beginSeries(NO_POISON);
-        send(kind -> 30 * kind.sessions, 100);
-    }
-
     /** Checks the series after one crash, failover or outage, and then that a failing message harms no other. Returns a summary. */
     public String checkAfterFault() throws IOException, InterruptedException {
         awaitDrained();

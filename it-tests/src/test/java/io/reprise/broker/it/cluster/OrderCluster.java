@@ -58,7 +58,7 @@ final class OrderCluster implements AutoCloseable {
         second.client().createQueue(OrderBean.QUEUE, Map.of("accessType", "non-exclusive"));
         second.client().subscribe(OrderBean.QUEUE, OrderBean.TOPIC);
         cluster.deploy(ShrinkWrap.create(WebArchive.class, "orders.war")
-                .addClasses(OrderBean.class, SharedOrderBean.class, OrderServlet.class, PollServlet.class)
+                .addClasses(OrderBean.class, SharedOrderBean.class, OrderServlet.class)
                 .addAsWebInfResource(new StringAsset("""
                 <jboss xmlns="urn:jboss:1.0">
                   <jboss-deployment-dependencies xmlns="urn:jboss:deployment-dependencies:1.0">
@@ -82,27 +82,23 @@ final class OrderCluster implements AutoCloseable {
         }
     }
 
-    void restartAsDocumented(ClusterNode node) {
-        shutDown(node);
-        node.restart();
-    }
-
-    /** The first half of a rolling restart, under the same load as in {@link #maintain}. */
-    void stopAsDocumented(ClusterNode node) throws InterruptedException, SQLException {
+    /** Like {@link #maintain}, for work after which the node serves nothing. */
+    void maintainWithoutReturn(ClusterNode node, ThrowingConsumer<ClusterNode> maintenance) throws Throwable {
         try (OrderSenders ignored = new OrderSenders(other(node), SuiteUsers.SUITE, ledger.confirmed())) {
             awaitDeliveries(node);
-            shutDown(node);
+            maintenance.accept(node);
             awaitDeliveries(other(node));
         }
     }
 
-    private void shutDown(ClusterNode node) {
+    void restartAsDocumented(ClusterNode node) {
         LatePublisher publisher = new LatePublisher(node, SuiteUsers.SUITE, ledger.confirmed());
         ModelNode shutdown = Operations.createOperation("shutdown");
         shutdown.get("suspend-timeout").set(30);
 
         node.server().management().client().executeAsync(shutdown);
         assertThat(publisher.sendUntilExit()).containsExactly("503 1 application/problem+json");
+        node.restart();
     }
 
     void handOverTo(ClusterNode node) {

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Two nodes are restarted in turn, and their VPNs are then moved, while clients keep sending. {@link RollingUpgradeIT} has the short form. */
+/** Two nodes are restarted in turn, and their VPNs are then moved, while clients keep sending. */
 @Tag("system")
 class RollingRestartIT {
 

@@ -61,11 +61,9 @@ class DistributionIT {
 
             Cli cli = Cli.at(ShippedServer.HTTP_URI, Installation.USER, Installation.PASSWORD);
             assertThat(cli.run("status").ok())
-                    .contains("Format level 5 (the upgrade is not finalized)", "upgrade-unfinished")
-                    .doesNotContain("Artemis");
-            assertThat(cli.run("upgrade finalize").failed(2)).contains("Add --yes");
-            assertThat(cli.run("upgrade finalize --yes").ok()).contains("The upgrade is finalized");
-            assertThat(cli.run("upgrade finalize").ok()).contains("already at format level 6");
+                    .contains("Format level 7")
+                    .doesNotContain("Artemis", "upgrade-unfinished");
+            assertThat(cli.run("upgrade finalize").ok()).contains("already at format level 7");
             cli.run("log create all").ok();
             assertThat(succeeded(archive.install(server, missing))).contains("a message was stored");
             assertThat(cli.run("log export").ok()).isEmpty();

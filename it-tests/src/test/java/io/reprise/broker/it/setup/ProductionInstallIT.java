@@ -51,7 +51,7 @@ class ProductionInstallIT {
         addUser("remote", "guest");
         addUser("scraper", "reprise-monitor");
         server.start("");
-        archive.install(server, schema, "--hold-format-level").assertSuccess();
+        archive.install(server, schema).assertSuccess();
         assertOnlyTheOwnerReadsThePassword();
         SetupScriptIT.manage(management -> management.deploy(Archives.annotations()));
         Installation.awaitSubscriber();
@@ -72,7 +72,6 @@ class ProductionInstallIT {
         publishAs("dave").ok();
 
         assertDryRunChangesNothing();
-        cli.run("upgrade finalize --yes").ok();
         cli.run("defaults set --max-deliveries 7 --vpn hr").ok();
         assertNamesTheClientsAndLeavesTheVpnOpen();
 
@@ -117,10 +116,7 @@ class ProductionInstallIT {
         String definitions = cli.run("definitions export").ok();
 
         assertThat(install("--dry-run"))
-                .contains(
-                        "would set reprise.outageExceptions",
-                        "would give 'default' a replay log",
-                        "need 'reprise upgrade finalize'");
+                .contains("would set reprise.outageExceptions", "would give 'default' a replay log");
 
         assertThat(server.configuration()).isEqualTo(configuration);
         assertThat(cli.run("definitions export").ok()).isEqualTo(definitions);

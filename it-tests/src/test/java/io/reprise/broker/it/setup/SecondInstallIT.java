@@ -19,11 +19,10 @@ import org.jboss.shrinkwrap.api.exporter.ZipExporter;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
 import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code server install} and {@code uninstall} on the configuration files of a cluster node that is set up. The folder has no server to start. */
 class SecondInstallIT {
@@ -123,31 +122,23 @@ class SecondInstallIT {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "0.1.0-SNAPSHOT, all other servers",
-        "1.2.0, all other servers",
-        "1.3.0, cannot ask",
-        "1.3.3, cannot ask"
-    })
-    @Tag("slow")
-    void thePlanSaysWhenOnlyABackupLeadsBack(String version, String plan) throws IOException {
+    @ValueSource(strings = {"0.1.0-SNAPSHOT", "1.6.0"})
+    void onlyABackupLeadsBackToRelease1(String version) throws IOException {
         deployed(version);
-        edit("reprise.cluster.channelFactory", "other");
 
-        assertThat(cli().run("server install --dry-run --hold-format-level").ok())
-                .contains(plan, "only a backup leads back to a release before 1.3", "would hold the format level");
-        assertThat(cli().run("server install").failed(2).contains("add --hold-format-level"))
-                .isEqualTo(version.startsWith("1.3"));
+        assertThat(cli().run("server install --dry-run").ok())
+                .contains("every other 1.x server", "only a backup leads back");
+        assertThat(cli().run("server install --yes --hold-format-level").failed(2))
+                .contains("cannot keep a way back to 1.x");
     }
 
     @Test
-    void anUpgradeAtTheSameFormatLevelDoesNotAdviseHoldingIt() throws IOException {
-        deployed("1.4.0");
-        edit("reprise.cluster.channelFactory", "other");
+    void anUpgradeFromRelease2CanHoldTheLevel() throws IOException {
+        deployed("2.0.0");
 
-        assertThat(cli().run("server install").failed(2))
-                .contains("upgrade from 1.4.0")
-                .doesNotContain("--hold-format-level", "only a backup leads back");
+        assertThat(cli().run("server install --dry-run --hold-format-level").ok())
+                .contains("upgrade from 2.0.0", "would hold the format level")
+                .doesNotContain("only a backup leads back");
     }
 
     @Test

@@ -20,9 +20,14 @@ public final class UnpackedArchive {
     private final Path folder;
 
     public UnpackedArchive(Path parent) throws IOException {
-        folder = parent.resolve(NAME);
-        try (FileSystem zip = FileSystems.newFileSystem(file(), Map.of("enablePosixFileAttributes", true));
-                Stream<Path> entries = Files.walk(zip.getPath(NAME))) {
+        this(parent, file());
+    }
+
+    UnpackedArchive(Path parent, Path archive) throws IOException {
+        String name = archive.getFileName().toString().replace(".zip", "");
+        folder = parent.resolve(name);
+        try (FileSystem zip = FileSystems.newFileSystem(archive, Map.of("enablePosixFileAttributes", true));
+                Stream<Path> entries = Files.walk(zip.getPath(name))) {
             for (Path entry : entries.filter(Files::isRegularFile).toList()) {
                 Path file = parent.resolve(entry.toString());
                 Files.createDirectories(file.getParent());

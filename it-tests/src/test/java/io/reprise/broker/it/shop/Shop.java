@@ -16,7 +16,6 @@ import io.reprise.broker.it.server.WildFlyServer;
 import io.reprise.broker.it.shop.app.MailBean;
 import io.reprise.broker.it.shop.app.OrderBean;
 import io.reprise.broker.it.shop.app.UpdateBean;
-import io.reprise.broker.it.shop.checkout.CheckoutBean;
 import io.reprise.broker.it.suite.BrokerEar;
 import io.reprise.broker.it.suite.RepriseClient;
 import io.reprise.broker.it.suite.TestSchema;
@@ -82,8 +81,6 @@ public final class Shop implements AutoCloseable {
     /** The server that takes the requests. */
     private volatile WildFlyServer server;
 
-    private volatile String ordersPath = "/shop/orders";
-
     /** Creates the tables and configures a single server, with further system properties. */
     public Shop(EmbeddedMariaDb database, MailService mail, Transactions transactions, Map<String, String> properties)
             throws SQLException {
@@ -135,16 +132,11 @@ public final class Shop implements AutoCloseable {
 
     /** Starts the servers, and deploys the broker and the application. */
     public void start() {
-        start(BrokerEar.file());
-    }
-
-    /** As {@link #start()}, with another build of the broker. */
-    public void start(Path ear) {
         if (cluster == null) {
             server.start();
-            server.management().deploy(ear);
+            server.management().deploy(BrokerEar.file());
         } else {
-            cluster.start(ear);
+            cluster.start(BrokerEar.file());
         }
         RepriseClient broker = broker();
         broker.awaitReady(TIMEOUT);
@@ -159,16 +151,6 @@ public final class Shop implements AutoCloseable {
                         true)));
         servers.forEach(each -> each.management().deploy(archive()));
         QUEUES.forEach(queue -> broker.awaitConsumers(queue, servers.size(), TIMEOUT));
-    }
-
-    /** Deploys the {@link CheckoutBean}, through which all further orders pass in any order. */
-    public void openCheckout() {
-        broker().createQueue(CheckoutBean.QUEUE, Map.of("accessType", "non-exclusive", "maxRedelivery", MAX_ATTEMPTS));
-        deploy(ShrinkWrap.create(WebArchive.class, "checkout.war")
-                .addClass(CheckoutBean.class)
-                .addAsWebInfResource(EmptyAsset.INSTANCE, "beans.xml"));
-        broker().awaitConsumers(CheckoutBean.QUEUE, servers.size(), TIMEOUT);
-        ordersPath = "/shop/checkouts";
     }
 
     /** Returns the server that takes the requests. */
@@ -213,7 +195,7 @@ public final class Shop implements AutoCloseable {
 
     /** Places orders of the form {@code <id>,<invoice>,<customer>,<PAID or UNPAID>}. */
     public void order(Stream<String> orders) throws IOException, InterruptedException {
-        post(ordersPath, orders);
+        post("/shop/orders", orders);
     }
 
     public void cancel(IntStream ids) throws IOException, InterruptedException {

@@ -76,14 +76,6 @@ public record Semp(BrokerHttp http, String vpn) {
         return readPages("/SEMP/v2/monitor" + collection, where, Long.MAX_VALUE);
     }
 
-    /** Returns 0 if the broker reports none. */
-    public int formatLevel() {
-        return listGlobal("/nodes").stream()
-                .mapToInt(node -> node.getInt("formatLevel", 0))
-                .max()
-                .orElse(0);
-    }
-
     private List<JsonObject> readPages(String path, @Nullable String where, long limit) {
         List<JsonObject> rows = new ArrayList<>();
         visitPages(path, where, limit, rows::addAll);

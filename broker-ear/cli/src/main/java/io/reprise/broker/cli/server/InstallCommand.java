@@ -51,7 +51,8 @@ public final class InstallCommand implements Runnable {
 
     @Option(
             names = "--hold-format-level",
-            description = "Keep the database usable by the previous release until 'reprise upgrade finalize'.")
+            description =
+                    "Keep the database usable by the previous release until 'reprise upgrade finalize'. Not in an upgrade from 1.x.")
     private boolean holdFormatLevel;
 
     @Option(
@@ -123,12 +124,12 @@ public final class InstallCommand implements Runnable {
         if (production) {
             planProduction(state, administrator, deployed);
         }
-        LevelPlan levels = new LevelPlan(target, state, administrator);
-        boolean finalizesFirst = state.hasBroker() && !deployed && levels.report();
-        confirm(state, change, levels);
-        if (finalizesFirst) {
-            levels.finalizePrevious();
+        if (state.hasRelease1()) {
+            target.report(
+                    "Upgrade",
+                    "needs every other 1.x server of this database stopped. The first start migrates it, and only a backup leads back");
         }
+        confirm(state, change);
 
         if (lacksDatabase
                 && target.begin("Database", "create " + database.get().url().database())) {
@@ -175,6 +176,10 @@ public final class InstallCommand implements Runnable {
         }
         if (state.isSetUp()) {
             DatasourceOptions.requireSame("mode", state.mode(), mode);
+        }
+        if (holdFormatLevel && state.hasRelease1()) {
+            throw ExitCode.USAGE.failure(
+                    "--hold-format-level cannot keep a way back to 1.x. Take a backup, and omit the option.");
         }
     }
 
@@ -228,16 +233,14 @@ public final class InstallCommand implements Runnable {
     }
 
     /** @param change the deployment or upgrade of the broker; empty if this build is deployed */
-    private void confirm(ServerState state, String change, LevelPlan levels) {
+    private void confirm(ServerState state, String change) {
         boolean deployed = change.isEmpty();
         if (target.isDryRun()) {
             return;
         }
         if (state.hasBroker() && !deployed) {
-            boolean held = holdFormatLevel || state.isClusterNode() || Boolean.parseBoolean(state.hold());
             session.confirm("The deployed broker will be replaced. The " + change
-                    + " may migrate its database. Take a backup first."
-                    + (held || !levels.holdingKeepsAWayBack() ? "" : " To keep a way back, add --hold-format-level."));
+                    + " may migrate its database. Take a backup first.");
         } else if (state.hasApplications() && target.runningAt().isEmpty()) {
             if (!state.isClusterNode()) {
                 session.confirm("The check starts the server for a moment, with its applications.");
@@ -301,7 +304,7 @@ public final class InstallCommand implements Runnable {
 
     private String holdCommand(ServerState state) {
         if (Boolean.parseBoolean(state.hold())) {
-            target.report("Server", "raises the format level only at 'reprise upgrade finalize'");
+            target.report("Server", "raises the format level only at 'reprise upgrade finalize', except from 1.x");
         } else if (holdFormatLevel
                 && target.begin("Server", "hold the format level until 'reprise upgrade finalize'")) {
             return "/system-property=" + ServerState.HOLD

@@ -9,6 +9,7 @@ import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.model.management.AlarmCode;
+import io.reprise.broker.model.spi.UpgradeSpi;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +83,10 @@ record RoundTrip(BrokerHttp http, String vpn) {
             if (health.status() == 200) {
                 return;
             }
-            if (health.status() == 401 || health.status() == 403 || polls == READY_SECONDS * 4) {
+            if (health.status() == 401
+                    || health.status() == 403
+                    || health.body().contains(UpgradeSpi.WAITING)
+                    || polls == READY_SECONDS * 4) {
                 JsonObject report = Fields.parse(health.body())
                         .filter(body -> body.containsKey("checks"))
                         .orElseThrow(health::failure);

@@ -79,6 +79,11 @@ record ServerState(WildFly wildFly, Document file, List<String> scannedDeploymen
         return has("//system-properties/property[@name='reprise.cluster.channelFactory']");
     }
 
+    /** Whether a broker from before release 2.0 is deployed. The earliest ones did not record their version. */
+    boolean hasRelease1() {
+        return hasBroker() && broker().brokerVersion().matches("([01]\\.|\\D).*");
+    }
+
     /** Returns the value of {@link #HOLD} as written; empty if it is not set. */
     String hold() {
         return property(HOLD).orElse("");

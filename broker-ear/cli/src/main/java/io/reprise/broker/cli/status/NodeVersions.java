@@ -8,7 +8,7 @@ import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 
-/** The versions and format levels in a list of nodes. A broker before release 1.0 reports neither. */
+/** The versions and format levels in a list of nodes. */
 record NodeVersions(List<JsonObject> nodes) {
 
     static NodeVersions read(Session session) {
@@ -25,7 +25,7 @@ record NodeVersions(List<JsonObject> nodes) {
         return node.getInt(field, 0) == 0 ? "" : Fields.text(node, field);
     }
 
-    /** Returns the database's level; 0 if it is not reported. */
+    /** Returns the database's level; 0 until the broker has reached the database. */
     int level() {
         return highest("formatLevel");
     }
@@ -34,9 +34,9 @@ record NodeVersions(List<JsonObject> nodes) {
         return level() < highest("maxFormatLevel");
     }
 
-    /** Returns the name of the answering node if it knows no format levels, or fewer than another node. */
+    /** Returns the name of the answering node if it knows fewer format levels than another node. */
     Optional<String> outdatedLocalNode() {
-        int latest = Math.max(1, highest("maxFormatLevel"));
+        int latest = highest("maxFormatLevel");
         return nodes.stream()
                 .filter(node -> node.getBoolean("local", false) && node.getInt("maxFormatLevel", 0) < latest)
                 .map(node -> Fields.text(node, "nodeName"))

@@ -1,6 +1,5 @@
 package io.reprise.broker.it.shop.app;
 
-import io.reprise.broker.it.shop.checkout.CheckoutBean;
 import jakarta.inject.Inject;
 import jakarta.jms.JMSConnectionFactory;
 import jakarta.jms.JMSContext;
@@ -11,7 +10,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
 /** Takes orders and urgent cancellations, one on each line of a POST. A GET returns the number of failed calls to the mail service. */
-@WebServlet({"/orders", "/checkouts", "/cancellations", "/failed-calls"})
+@WebServlet({"/orders", "/cancellations", "/failed-calls"})
 public class ShopServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
 
@@ -24,7 +23,6 @@ public class ShopServlet extends HttpServlet {
         for (String line : request.getReader().lines().toList()) {
             switch (request.getServletPath()) {
                 case "/orders" -> jms.createProducer().send(jms.createQueue(OrderBean.QUEUE), line);
-                case "/checkouts" -> jms.createProducer().send(jms.createQueue(CheckoutBean.QUEUE), line);
                 default ->
                     jms.createProducer().setPriority(9).send(jms.createQueue(UpdateBean.QUEUE), "cancel " + line);
             }

@@ -13,18 +13,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An upgraded server is killed at every step of a two-phase commit, and comes back with the previous release. */
+/** A server of the previous release is killed at every step of a two-phase commit, and comes back with this one. */
 @Tag("system")
-class DowngradeRecoveryIT {
+class UpgradeRecoveryIT {
 
     @Test
-    void thePreviousReleaseCompletesEveryOverlappedCommit(@TempDir Path folder) throws Exception {
+    void completesEveryOverlappedCommitOfThePreviousRelease(@TempDir Path folder) throws Exception {
         Path previous = PreviousRelease.ear(folder);
         Random random = new Random(Campaign.seed());
         try (CrashStack stack = CrashStack.start(previous, Map.of())) {
-            stack.killServer();
-            stack.replaceBroker(previous, BrokerEar.file());
-            stack.restartServer();
             Publishers load = Publishers.start(stack.server().httpUri(), "s", random, true);
             load.awaitAcknowledged(Campaign.randomMessageCount(random));
             stack.stallInEveryPhase();
@@ -36,7 +33,7 @@ class DowngradeRecoveryIT {
                             .content(ISO_8859_1)
                             .containsPattern("(?s)RepriseConnectionFactory.*RepriseConnectionFactory"));
 
-            stack.replaceBroker(BrokerEar.file(), previous);
+            stack.replaceBroker(previous, BrokerEar.file());
             stack.restartServer();
 
             stack.awaitSettled();
