@@ -71,8 +71,7 @@ class IncidentAnswersTest {
     @Test
     void theQuestionBeforeDeletingALineShowsItsTexts() {
         answerALineWithTexts();
-        broker.answerSemp("monitor/nodes", "[{'formatLevel':6}]")
-                .answerSemp("monitor/" + VPN + "queues/d/msgs", "[{'msgId':91}],'meta':{'count':30}");
+        broker.answerSemp("monitor/" + VPN + "queues/d/msgs", "[{'msgId':91}],'meta':{'count':30}");
 
         assertThat(broker.run(2, "dead delete --dead-queue d --cause 0123456789ab"))
                 .containsSubsequence("No ann", "4 other texts", "deletes 30 messages", "all 6 texts of this line");
@@ -87,8 +86,7 @@ class IncidentAnswersTest {
 
     @Test
     void aGroupIsDeletedOnlyUpToItsNewestCountedMessage() {
-        broker.answerSemp("monitor/nodes", "[{'formatLevel':6}]")
-                .answerSemp("monitor/" + VPN + "queues/d", "{}")
+        broker.answerSemp("monitor/" + VPN + "queues/d", "{}")
                 .answerSemp(
                         "monitor/" + VPN + "queues/d/msgs",
                         "[{'msgId':91,'cause':'Duplicate entry'}],'meta':{'count':30}")

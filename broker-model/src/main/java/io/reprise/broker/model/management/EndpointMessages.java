@@ -4,7 +4,6 @@ import static io.reprise.broker.model.forwarding.Forwarded.Kind.CHANGE;
 import static io.reprise.broker.model.forwarding.Forwarded.Kind.QUERY;
 
 import io.reprise.broker.model.forwarding.Forwarded;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.search.MessageSearch;
@@ -72,7 +71,6 @@ public interface EndpointMessages {
      * @throws io.reprise.broker.model.error.BrokerException {@code NOT_ALLOWED} if the original is not UTF-8 text, or cannot be retried
      */
     @Forwarded(CHANGE)
-    @SinceLevel(4)
     default long editAndRetry(long msgId, String text) {
         throw new UnsupportedOperationException("editAndRetry");
     }
@@ -113,14 +111,12 @@ public interface EndpointMessages {
      * next call continues.
      */
     @Forwarded(QUERY)
-    @SinceLevel(6)
     default DeadLetterCounts countDeadLetters(DeadLetterFilter filter, Duration timeLimit) {
         throw new UnsupportedOperationException("countDeadLetters");
     }
 
     /** Returns the exact number of matching messages, however long that takes. */
     @Forwarded(QUERY)
-    @SinceLevel(6)
     default long countMatching(DeadLetterFilter filter) {
         throw new UnsupportedOperationException("countMatching");
     }
@@ -130,7 +126,6 @@ public interface EndpointMessages {
      * read, a page can time out without examining a message.
      */
     @Forwarded(QUERY)
-    @SinceLevel(6)
     default MessageMatches find(DeadLetterFilter filter, MessageSearch search, boolean newestFirst) {
         throw new UnsupportedOperationException("find");
     }
@@ -141,21 +136,18 @@ public interface EndpointMessages {
      * @return by the id of each given message that has a twin anywhere on the queue, the id of its oldest twin
      */
     @Forwarded(QUERY)
-    @SinceLevel(6)
     default Map<Long, Long> twinsOf(List<Long> msgIds) {
         throw new UnsupportedOperationException("twinsOf");
     }
 
     /** Like {@link #retry}, for a selection. */
     @Forwarded(CHANGE)
-    @SinceLevel(6)
     default RetryResult retrySelected(MessageSelection selection) {
         throw new UnsupportedOperationException("retrySelected");
     }
 
     /** Like {@link #actOnAll}, for a selection. */
     @Forwarded(CHANGE)
-    @SinceLevel(6)
     default ActionCounts actOnSelected(MessageSelection selection, MessageAction action, Duration wait) {
         throw new UnsupportedOperationException("actOnSelected");
     }

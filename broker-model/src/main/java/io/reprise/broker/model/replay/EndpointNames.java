@@ -1,6 +1,5 @@
 package io.reprise.broker.model.replay;
 
-import io.reprise.broker.model.forwarding.SinceLevel;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -8,7 +7,6 @@ import java.util.stream.Stream;
  * The durable endpoints of an application. No names at all stand for every durable endpoint of the VPN. A request for a recovery, or for
  * an application's restore point, can also {@linkplain #without leave queues out}.
  */
-@SinceLevel(2)
 public record EndpointNames(List<String> queues, List<String> topicEndpoints, List<String> leftOutQueues) {
     public static final EndpointNames ALL = new EndpointNames(List.of(), List.of());
 

@@ -6,7 +6,6 @@ import static io.reprise.broker.model.forwarding.Forwarded.Kind.QUERY;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.forwarding.Forwarded;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.session.SessionRecords;
 import io.reprise.broker.model.spi.declaration.Declarations;
@@ -41,7 +40,6 @@ public interface AdministrationSpi extends VpnAdministration {
      * Stops delivery from the destinations that a node's application server has newly paused, and ends that node's other pauses. An endpoint
      * that an administrator has disabled stays disabled.
      */
-    @SinceLevel(2)
     @Forwarded(CHANGE)
     void followPauses(String node, PausedDestinations before, PausedDestinations now);
 
@@ -49,7 +47,6 @@ public interface AdministrationSpi extends VpnAdministration {
      * Pauses or resumes an endpoint that the caller owns. As with {@link #followPauses}, consumers can bind and wait, and an endpoint that
      * an administrator has disabled stays disabled: resuming it throws {@code EGRESS_DISABLED}.
      */
-    @SinceLevel(2)
     @Forwarded(CHANGE)
     void setPaused(Caller caller, EndpointKind kind, String name, boolean paused);
 
@@ -65,8 +62,7 @@ public interface AdministrationSpi extends VpnAdministration {
     @Forwarded(CHANGE)
     void confirmSettings(EndpointKind kind, String name, Set<String> attributes);
 
-    /** Carries {@link RoutingSpi#transfers} over a link, under the name that released nodes know. */
-    @SinceLevel(2)
+    /** Carries {@link RoutingSpi#transfers} over a link. */
     @Forwarded(HANDLE)
     Transfers transfers();
 
@@ -98,11 +94,9 @@ public interface AdministrationSpi extends VpnAdministration {
     int ownedEndpointCount(String user);
 
     /** Returns the number of endpoints whose owner is similar to one of the names. */
-    @SinceLevel(value = 3, negotiated = true)
     @Forwarded(QUERY)
     int endpointCountOfSimilarOwners(List<String> names);
 
-    @SinceLevel(2)
     @Forwarded(QUERY)
     Retention retention();
 }

@@ -5,7 +5,6 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.format.FormatLevel;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.message.MalformedWireException;
@@ -201,15 +200,10 @@ final class BasicCodecs {
         Map<String, Object> changed = values.toStoredMap();
         values.declaration().defaults().toStoredMap().forEach(changed::remove);
         changed.values().forEach(BasicCodecs::requireUtf8);
-        addUnset(changed, values);
-        TypedValues.writeMap(out.writeString(values.declaration().ofWhat()), changed);
-    }
-
-    @SinceLevel(4)
-    private static void addUnset(Map<String, Object> written, AttributeValues values) {
         if (!values.unset().isEmpty()) {
-            written.put(UNSET, String.join(",", values.unset()));
+            changed.put(UNSET, String.join(",", values.unset()));
         }
+        TypedValues.writeMap(out.writeString(values.declaration().ofWhat()), changed);
     }
 
     private static AttributeValues readAttributes(WireReader in) {

@@ -6,7 +6,6 @@ import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.format.FormatLevel;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.management.ConsumerPause;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.replay.ReplayRange;
@@ -114,7 +113,6 @@ final class LinkedFlow implements ConsumerFlow, CommittingFlow, ProbingFlow, Lin
     }
 
     @Override
-    @SinceLevel(3)
     public void enableProbes(PausePolicy policy, Runnable onChange) {
         FormatLevel level = owner.link().formatLevel();
         onPauseChange = onChange;
@@ -127,13 +125,11 @@ final class LinkedFlow implements ConsumerFlow, CommittingFlow, ProbingFlow, Lin
     }
 
     @Override
-    @SinceLevel(3)
     public void markOutage(long msgId, String cause) {
         owner.send(Command.MARK_OUTAGE.to(id).writeVarLong(msgId).writeString(cause));
     }
 
     @Override
-    @SinceLevel(5)
     public void reportUnfinishedCommit(String commit) {
         owner.send(Command.REPORT_COMMIT.to(id).writeString(commit));
     }

@@ -3,7 +3,6 @@ package io.reprise.broker.engine.cluster.delivery;
 import io.reprise.broker.engine.cluster.SendBarrier;
 import io.reprise.broker.engine.cluster.delivery.SessionInbox.Arrival;
 import io.reprise.broker.model.delivery.Delivery;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.PendingOutcome;
@@ -290,7 +289,6 @@ final class LinkedSession implements RemoteSession, LinkedOwner.Target {
         return remote ? taken.stream().filter(this::present).toList() : presentAtOwner(taken);
     }
 
-    @SinceLevel(5)
     private List<Delivery> presentAtOwner(List<Delivery> taken) {
         WireWriter command = Command.PRESENT_ALL.to(id).writeVarInt(taken.size());
         taken.forEach(each -> command.writeVarLong(((DeliveryCopy) each).handle()));

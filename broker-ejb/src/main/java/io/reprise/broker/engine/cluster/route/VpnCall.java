@@ -4,7 +4,6 @@ import io.reprise.broker.engine.cluster.ClusterEngine;
 import io.reprise.broker.engine.cluster.codec.ValueCodec;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.SenderId;
 import io.reprise.broker.model.spi.consumer.DueSends;
@@ -36,7 +35,6 @@ sealed interface VpnCall {
         }
     }
 
-    @SinceLevel(4)
     record RequireSend(String topic, long replayedMsgId) implements VpnCall {
         @Override
         public byte[] run(ClusterEngine engine, Caller caller) {

@@ -7,7 +7,6 @@ import io.reprise.broker.engine.cluster.codec.ValueCodec;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
@@ -51,7 +50,6 @@ public record SendRequest(
             ValueCodec.of(SessionChange.class).list();
     private static final int UNAWAITED = 1;
 
-    @SinceLevel(4)
     private static final int TRANSACTED = 1 << 1;
 
     private static final int MESSAGE_OVERHEAD_BYTES = 256;

@@ -1,7 +1,6 @@
 package io.reprise.broker.model.spi.management;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import java.util.List;
 
 /**
@@ -14,15 +13,14 @@ import java.util.List;
  * @param stopped whether the broker has stopped it. It keeps the start id and the beans of its last run
  * @param manual whether its server leaves stopping and starting to the operator
  */
-@SinceLevel(4)
 public record DeployedApplication(
         String name,
         String startId,
         boolean running,
         String restartProblem,
         List<Bean> beans,
-        @SinceLevel(value = 5, optional = true) boolean stopped,
-        @SinceLevel(value = 5, optional = true) boolean manual) {
+        boolean stopped,
+        boolean manual) {
     /**
      * A message-driven bean.
      *
@@ -30,7 +28,6 @@ public record DeployedApplication(
      * @param dataSources the JNDI names that its transactions have used since it was activated
      * @param mirror whether it mirrors snapshots
      */
-    @SinceLevel(4)
     public record Bean(
             String className,
             String vpnName,

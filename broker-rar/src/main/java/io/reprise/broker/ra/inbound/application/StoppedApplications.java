@@ -1,7 +1,6 @@
 package io.reprise.broker.ra.inbound.application;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.forwarding.SinceLevel;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.message.WireReader;
@@ -27,7 +26,6 @@ import java.util.stream.Stream;
  * The applications that the broker has yet to start again on this server, each with an alarm. WildFly remembers over a restart that a
  * deployment is disabled, so this list is kept in a file of the same server. It has at most one entry for each deployment. Thread-safe.
  */
-@SinceLevel(5)
 final class StoppedApplications {
     /** The file has this in place of a mirror's endpoint. No endpoint can have the name. */
     private static final String STORED_MIRROR = "#MIRROR";

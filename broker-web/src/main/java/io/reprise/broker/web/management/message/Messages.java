@@ -2,14 +2,12 @@ package io.reprise.broker.web.management.message;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.format.FormatLevel;
 import io.reprise.broker.model.management.ActionOutcome;
 import io.reprise.broker.model.management.DeadLetterFilter;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.message.Message;
-import io.reprise.broker.model.spi.UpgradeSpi;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
@@ -67,9 +65,6 @@ public final class Messages extends EngineResource {
                             .oneOf("order", problems, "asc", "desc")
                             .orElse("asc")
                             .equals("desc");
-                    if (newestFirst) {
-                        UpgradeSpi.of(broker()).level().require(FormatLevel.SIX, "Listing the newest messages first");
-                    }
                     return new MessageListing(
                             call.messages(routing, redelivery),
                             call,
