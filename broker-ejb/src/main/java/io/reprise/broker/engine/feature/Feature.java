@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.feature;
 
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.spi.EngineLocator;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -20,6 +22,7 @@ public abstract class Feature<T> {
     private final Class<T> type;
     private final Map<VpnEpoch, List<Runnable>> stopActions = new ConcurrentHashMap<>();
     private volatile @Nullable FeatureHost host;
+private volatile @Nullable OpeningWait opening;
 
     protected Feature(Class<T> type) {
         this.type = type;
@@ -27,11 +30,16 @@ public abstract class Feature<T> {
 
     /** Starts the feature without a container. */
     public void start(FeatureHost engine) {
-        start(engine, type.cast(this));
+        register(engine, type.cast(this));
     }
 
     /** @param reference the proxy through which other modules call the feature */
-    protected void start(FeatureHost engine, T reference) {
+protected void start(EngineLocator lifecycle, T reference) {
+opening = OpeningWait.of(lifecycle.engine());
+register(FeatureHost.of(lifecycle), reference);
+}
+
+private void register(FeatureHost engine, T reference) {
         host = engine;
         engine.add(type, this, reference);
     }
@@ -41,7 +49,13 @@ public abstract class Feature<T> {
         host().unregister(type, this);
     }
 
-    /** Runs a business method that the container has intercepted: here on a single server, and at the VPN's owner in a cluster. */
+
+    /** Waits while the broker opens. For an application's call, whose first argument is its caller; the broker's own modules never wait. */
+protected void awaitOpening(Object[] arguments) {
+Objects.requireNonNull(opening).await(((Caller) arguments[0]).vpnName());
+}
+
+/** Runs a business method that the container has intercepted: here on a single server, and at the VPN's owner in a cluster. */
     protected Object invokeAtOwner(Method method, Object[] arguments, Callable<Object> localCall) throws Exception {
         if (!host().isClustered()) {
             return localCall.call();

@@ -39,12 +39,15 @@ public class RedeliveryBean extends RedeliveryService {
 
     @PostConstruct
     void started() {
-        start(FeatureHost.of(lifecycle), context.getBusinessObject(RedeliverySpi.class));
+        start(lifecycle, context.getBusinessObject(RedeliverySpi.class));
     }
 
     @AroundInvoke
     Object route(InvocationContext call) throws Exception {
-        return invokeAtOwner(call.getMethod(), call.getParameters(), call::proceed);
+        if (context.getInvokedBusinessInterface() == Redelivery.class) {
+awaitOpening(call.getParameters());
+}
+return invokeAtOwner(call.getMethod(), call.getParameters(), call::proceed);
     }
 
     @PreDestroy

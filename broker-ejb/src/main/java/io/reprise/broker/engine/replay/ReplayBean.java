@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.replay;
 
+import io.reprise.broker.model.spi.ReplaySpi;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.model.spi.EngineLocator;
 import io.reprise.broker.model.vpn.Replay;
@@ -23,7 +24,9 @@ import jakarta.interceptor.InvocationContext;
 @Singleton(name = "Replay")
 @Startup
 @DependsOn("Lifecycle")
-@Local(Replay.class)
+@Local({Replay.class, ReplaySpi.class})
+// A bean with two views gets only interface-qualified JNDI names. Applications look up the unqualified one.
+@EJB(name = Replay.JNDI_NAME, beanName = "Replay", beanInterface = Replay.class)
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
 @TransactionManagement(TransactionManagementType.BEAN)
 @SuppressWarnings("NullAway.Init") // injected by the container
@@ -36,12 +39,15 @@ public class ReplayBean extends ReplayService {
 
     @PostConstruct
     void started() {
-        start(FeatureHost.of(lifecycle), context.getBusinessObject(Replay.class));
+        start(lifecycle, context.getBusinessObject(ReplaySpi.class));
     }
 
     @AroundInvoke
     Object route(InvocationContext call) throws Exception {
-        return invokeAtOwner(call.getMethod(), call.getParameters(), call::proceed);
+        if (context.getInvokedBusinessInterface() == Replay.class) {
+awaitOpening(call.getParameters());
+}
+return invokeAtOwner(call.getMethod(), call.getParameters(), call::proceed);
     }
 
     @PreDestroy

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.replay;
 
+import io.reprise.broker.model.spi.ReplaySpi;
 import io.reprise.broker.engine.commit.CopyOperation;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
@@ -56,7 +57,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The business methods and background work of {@link ReplayBean}, which also run without a container. */
-public class ReplayService extends Feature<Replay> implements Replay {
+public class ReplayService extends Feature<Replay> implements ReplaySpi {
     private static final int MAX_REPLAY_ID_LENGTH = 200;
 
     public ReplayService() {

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.routing;
 
+import io.reprise.broker.model.error.Idempotent;
 import io.reprise.broker.engine.change.ConfigurationDraft;
 import io.reprise.broker.engine.change.EndpointSteps;
 import io.reprise.broker.engine.commit.VpnCore;
@@ -54,7 +55,15 @@ record EngineEndpoints(CallScope scope) implements VpnEndpoints {
     }
 
     @Override
-    public EndpointView changeEndpoint(
+public boolean createEndpointIfAbsent(EndpointKind kind, String name, EndpointSettings settings, List<TopicFilter> subscriptions) {
+if (endpoint(kind, name).isPresent()) {
+return false;
+}
+return Idempotent.create(() -> createEndpoint(kind, name, settings, subscriptions));
+}
+
+@Override
+public EndpointView changeEndpoint(
             EndpointKind kind, String name, EndpointSettings settings, long expectedVersion) {
         EndpointConfig current = requireDurable(kind, name, Permission.MODIFY_TOPIC, "changing");
         if (!differsOnlyBySelector(current.settings(), settings)) {

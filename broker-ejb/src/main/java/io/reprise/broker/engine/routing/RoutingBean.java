@@ -39,12 +39,15 @@ public class RoutingBean extends RoutingService {
 
     @PostConstruct
     void started() {
-        start(FeatureHost.of(lifecycle), context.getBusinessObject(RoutingSpi.class));
+        start(lifecycle, context.getBusinessObject(RoutingSpi.class));
     }
 
     @AroundInvoke
     Object route(InvocationContext call) throws Exception {
-        return invokeAtOwner(call.getMethod(), call.getParameters(), call::proceed);
+        if (context.getInvokedBusinessInterface() == Routing.class) {
+awaitOpening(call.getParameters());
+}
+return invokeAtOwner(call.getMethod(), call.getParameters(), call::proceed);
     }
 
     @PreDestroy

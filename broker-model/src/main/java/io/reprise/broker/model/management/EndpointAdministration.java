@@ -28,6 +28,14 @@ public interface EndpointAdministration {
             EndpointKind kind, String name, EndpointSettings settings, List<TopicFilter> subscriptions);
 
     /**
+     * Like {@link #createEndpoint}, but leaves an endpoint of that name as it is, whatever its settings and subscriptions.
+     *
+     * @return whether this call created it
+     */
+    @Forwarded(CHANGE)
+    boolean createEndpointIfAbsent(EndpointKind kind, String name, EndpointSettings settings, List<TopicFilter> subscriptions);
+
+    /**
      * Changes the settings of an endpoint.
      *
      * @param expectedVersion the version it must still have, or -1 for any

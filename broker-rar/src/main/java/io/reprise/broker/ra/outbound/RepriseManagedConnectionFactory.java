@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.outbound;
 
+import io.reprise.broker.model.spi.StartupWait;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;

@@ -1,5 +1,6 @@
 package io.reprise.broker.web.broker;
 
+import io.reprise.broker.model.spi.ReplaySpi;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.EngineLocator;
 import io.reprise.broker.model.spi.RedeliverySpi;
@@ -19,7 +20,7 @@ public class EngineResource {
     @EJB(lookup = RoutingSpi.JNDI_NAME)
     protected RoutingSpi routing;
 
-    @EJB(lookup = Replay.JNDI_NAME)
+    @EJB(lookup = ReplaySpi.JNDI_NAME)
     protected Replay replay;
 
     @EJB(lookup = RedeliverySpi.JNDI_NAME)

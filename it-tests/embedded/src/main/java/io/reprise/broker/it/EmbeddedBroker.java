@@ -192,10 +192,7 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     private Queue getOrCreateQueue(String name, EndpointSettings settings) {
         EndpointName queue = EndpointName.ofNew(name);
-        if (administration().endpoint(EndpointKind.QUEUE, queue.text()).isEmpty()) {
-            Idempotent.create(
-                    () -> administration().createEndpoint(EndpointKind.QUEUE, queue.text(), settings, List.of()));
-        }
+        administration().createEndpointIfAbsent(EndpointKind.QUEUE, queue.text(), settings, List.of());
         return new RepriseQueue(queue.text());
     }
 

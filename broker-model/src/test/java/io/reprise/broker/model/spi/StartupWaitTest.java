@@ -1,4 +1,4 @@
-package io.reprise.broker.ra.outbound;
+package io.reprise.broker.model.spi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,8 +1,7 @@
-package io.reprise.broker.ra.outbound;
+package io.reprise.broker.model.spi;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.spi.StartProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Blocks callers while the broker starts. All callers share one deadline, so a broker that cannot start does not block every
  * later request as well. The first wait sets it, and it moves on while the start makes progress. Thread-safe.
  */
-final class StartupWait {
+public final class StartupWait {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final Duration timeout;
@@ -21,14 +20,14 @@ final class StartupWait {
     private final StartProgress progress;
     private @Nullable Instant deadline;
 
-    StartupWait(Duration timeout, InstantSource clock, StartProgress progress) {
+    public StartupWait(Duration timeout, InstantSource clock, StartProgress progress) {
         this.progress = progress;
         this.timeout = timeout;
         this.clock = clock;
     }
 
     /** Repeats the step while it fails with {@code VPN_STARTING}, until the deadline or an interrupt. */
-    void retry(Runnable step) {
+    public void retry(Runnable step) {
         while (true) {
             try {
                 step.run();
@@ -50,7 +49,7 @@ final class StartupWait {
         }
     }
 
-    synchronized boolean hasExpired() {
+    public synchronized boolean hasExpired() {
         return deadline != null && !clock.instant().isBefore(deadline);
     }
 
