@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.feature;
 
-import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.spi.EngineLocator;
+import io.reprise.broker.model.vpn.Caller;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -22,7 +22,7 @@ public abstract class Feature<T> {
     private final Class<T> type;
     private final Map<VpnEpoch, List<Runnable>> stopActions = new ConcurrentHashMap<>();
     private volatile @Nullable FeatureHost host;
-private volatile @Nullable OpeningWait opening;
+    private volatile @Nullable OpeningWait opening;
 
     protected Feature(Class<T> type) {
         this.type = type;
@@ -34,12 +34,12 @@ private volatile @Nullable OpeningWait opening;
     }
 
     /** @param reference the proxy through which other modules call the feature */
-protected void start(EngineLocator lifecycle, T reference) {
-opening = OpeningWait.of(lifecycle.engine());
-register(FeatureHost.of(lifecycle), reference);
-}
+    protected void start(EngineLocator lifecycle, T reference) {
+        opening = OpeningWait.of(lifecycle.engine());
+        register(FeatureHost.of(lifecycle), reference);
+    }
 
-private void register(FeatureHost engine, T reference) {
+    private void register(FeatureHost engine, T reference) {
         host = engine;
         engine.add(type, this, reference);
     }
@@ -49,13 +49,12 @@ private void register(FeatureHost engine, T reference) {
         host().unregister(type, this);
     }
 
-
     /** Waits while the broker opens. For an application's call, whose first argument is its caller; the broker's own modules never wait. */
-protected void awaitOpening(Object[] arguments) {
-Objects.requireNonNull(opening).await(((Caller) arguments[0]).vpnName());
-}
+    protected void awaitOpening(Object[] arguments) {
+        Objects.requireNonNull(opening).await(((Caller) arguments[0]).vpnName());
+    }
 
-/** Runs a business method that the container has intercepted: here on a single server, and at the VPN's owner in a cluster. */
+    /** Runs a business method that the container has intercepted: here on a single server, and at the VPN's owner in a cluster. */
     protected Object invokeAtOwner(Method method, Object[] arguments, Callable<Object> localCall) throws Exception {
         if (!host().isClustered()) {
             return localCall.call();

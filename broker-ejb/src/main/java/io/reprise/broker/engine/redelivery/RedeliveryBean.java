@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.redelivery;
 
-import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.model.spi.EngineLocator;
 import io.reprise.broker.model.spi.RedeliverySpi;
 import io.reprise.broker.model.vpn.Redelivery;
@@ -45,9 +44,9 @@ public class RedeliveryBean extends RedeliveryService {
     @AroundInvoke
     Object route(InvocationContext call) throws Exception {
         if (context.getInvokedBusinessInterface() == Redelivery.class) {
-awaitOpening(call.getParameters());
-}
-return invokeAtOwner(call.getMethod(), call.getParameters(), call::proceed);
+            awaitOpening(call.getParameters());
+        }
+        return invokeAtOwner(call.getMethod(), call.getParameters(), call::proceed);
     }
 
     @PreDestroy

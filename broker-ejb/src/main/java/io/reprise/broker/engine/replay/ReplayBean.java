@@ -1,8 +1,7 @@
 package io.reprise.broker.engine.replay;
 
-import io.reprise.broker.model.spi.ReplaySpi;
-import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.model.spi.EngineLocator;
+import io.reprise.broker.model.spi.ReplaySpi;
 import io.reprise.broker.model.vpn.Replay;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -45,9 +44,9 @@ public class ReplayBean extends ReplayService {
     @AroundInvoke
     Object route(InvocationContext call) throws Exception {
         if (context.getInvokedBusinessInterface() == Replay.class) {
-awaitOpening(call.getParameters());
-}
-return invokeAtOwner(call.getMethod(), call.getParameters(), call::proceed);
+            awaitOpening(call.getParameters());
+        }
+        return invokeAtOwner(call.getMethod(), call.getParameters(), call::proceed);
     }
 
     @PreDestroy

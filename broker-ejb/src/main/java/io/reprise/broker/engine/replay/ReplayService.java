@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.replay;
 
-import io.reprise.broker.model.spi.ReplaySpi;
 import io.reprise.broker.engine.commit.CopyOperation;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
@@ -49,6 +48,7 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.replay.ReplayStatus;
 import io.reprise.broker.model.replay.RestorePoints;
+import io.reprise.broker.model.spi.ReplaySpi;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Replay;
 import io.reprise.broker.model.work.SerialWork;

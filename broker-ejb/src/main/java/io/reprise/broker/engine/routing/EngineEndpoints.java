@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.routing;
 
-import io.reprise.broker.model.error.Idempotent;
 import io.reprise.broker.engine.change.ConfigurationDraft;
 import io.reprise.broker.engine.change.EndpointSteps;
 import io.reprise.broker.engine.commit.VpnCore;
@@ -21,6 +20,7 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.error.Idempotent;
 import io.reprise.broker.model.management.EndpointHealth;
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.EndpointView;
@@ -55,15 +55,16 @@ record EngineEndpoints(CallScope scope) implements VpnEndpoints {
     }
 
     @Override
-public boolean createEndpointIfAbsent(EndpointKind kind, String name, EndpointSettings settings, List<TopicFilter> subscriptions) {
-if (endpoint(kind, name).isPresent()) {
-return false;
-}
-return Idempotent.create(() -> createEndpoint(kind, name, settings, subscriptions));
-}
+    public boolean createEndpointIfAbsent(
+            EndpointKind kind, String name, EndpointSettings settings, List<TopicFilter> subscriptions) {
+        if (endpoint(kind, name).isPresent()) {
+            return false;
+        }
+        return Idempotent.create(() -> createEndpoint(kind, name, settings, subscriptions));
+    }
 
-@Override
-public EndpointView changeEndpoint(
+    @Override
+    public EndpointView changeEndpoint(
             EndpointKind kind, String name, EndpointSettings settings, long expectedVersion) {
         EndpointConfig current = requireDurable(kind, name, Permission.MODIFY_TOPIC, "changing");
         if (!differsOnlyBySelector(current.settings(), settings)) {

@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.routing;
 
-import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.model.spi.EngineLocator;
 import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.vpn.Routing;
@@ -45,9 +44,9 @@ public class RoutingBean extends RoutingService {
     @AroundInvoke
     Object route(InvocationContext call) throws Exception {
         if (context.getInvokedBusinessInterface() == Routing.class) {
-awaitOpening(call.getParameters());
-}
-return invokeAtOwner(call.getMethod(), call.getParameters(), call::proceed);
+            awaitOpening(call.getParameters());
+        }
+        return invokeAtOwner(call.getMethod(), call.getParameters(), call::proceed);
     }
 
     @PreDestroy

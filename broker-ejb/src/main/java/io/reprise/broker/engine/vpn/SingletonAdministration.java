@@ -48,12 +48,13 @@ abstract class SingletonAdministration implements AdministrationSpi {
     }
 
     @Override
-public boolean createEndpointIfAbsent(EndpointKind kind, String name, EndpointSettings settings, List<TopicFilter> subscriptions) {
-return endpoints().createEndpointIfAbsent(kind, name, settings, subscriptions);
-}
+    public boolean createEndpointIfAbsent(
+            EndpointKind kind, String name, EndpointSettings settings, List<TopicFilter> subscriptions) {
+        return endpoints().createEndpointIfAbsent(kind, name, settings, subscriptions);
+    }
 
-@Override
-public EndpointView changeEndpoint(
+    @Override
+    public EndpointView changeEndpoint(
             EndpointKind kind, String name, EndpointSettings settings, long expectedVersion) {
         return endpoints().changeEndpoint(kind, name, settings, expectedVersion);
     }

@@ -1,11 +1,11 @@
 package io.reprise.broker.engine.feature;
 
-import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.engine.fixture.SettableClock;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.SettableClock;
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class OpeningWaitTest {

@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -284,11 +285,23 @@ class ConditionCheckTest {
         RedeliveryOverride three = new RedeliveryOverride(
                 Optional.of(3), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
         broker.bind(new BindRequest(EndpointKind.QUEUE, "q", "bean", "", Prefetch.INHERIT, three, List.of(), ""));
-        assertThat(health("q")).isEqualTo(new EndpointHealth(EndpointCondition.OK, "", 0, 3, "consumer 'bean'", 0));
+        assertThat(health("q"))
+                .isEqualTo(new EndpointHealth(
+                        EndpointCondition.OK,
+                        "",
+                        0,
+                        3,
+                        "consumer 'bean'",
+                        0,
+                        Set.of(),
+                        Optional.empty(),
+                        Optional.empty()));
 
         broker.bind("q");
 
-        assertThat(health("q")).isEqualTo(new EndpointHealth(EndpointCondition.OK, "", 0, 0, "endpoint", 0));
+        assertThat(health("q"))
+                .isEqualTo(new EndpointHealth(
+                        EndpointCondition.OK, "", 0, 0, "endpoint", 0, Set.of(), Optional.empty(), Optional.empty()));
     }
 
     @Test

@@ -1,12 +1,12 @@
 package io.reprise.broker.engine.routing;
 
-import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.Caller;
-import io.reprise.broker.engine.vpn.TestVpn;
-import io.reprise.broker.engine.fixture.InMemoryCluster;
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.InMemoryCluster;
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +18,11 @@ class CreateIfAbsentTest {
                     .hasSize(1);
 
             assertThat(create(cluster.node(1), "second")).isFalse();
-            assertThat(cluster.node(1).endpoints().endpoint(QUEUE, "q").orElseThrow().subscriptions())
+            assertThat(cluster.node(1)
+                            .endpoints()
+                            .endpoint(QUEUE, "q")
+                            .orElseThrow()
+                            .subscriptions())
                     .isEqualTo(TestVpn.filters("first"));
         }
     }

@@ -16,9 +16,4 @@ public record ImportPlan(
         List<PlannedChange> changes,
         List<DefinitionProblem> problems,
         List<DataLoss> losses,
-        List<String> warnings) {
-    /** A plan without losses or warnings. */
-    public ImportPlan(boolean applied, List<PlannedChange> changes, List<DefinitionProblem> problems) {
-        this(applied, changes, problems, List.of(), List.of());
-    }
-}
+        List<String> warnings) {}

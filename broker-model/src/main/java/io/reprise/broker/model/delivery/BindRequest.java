@@ -37,19 +37,6 @@ public record BindRequest(
         boolean concurrent,
         boolean overHttp) {
 
-    /** Creates a request for a consumer that is not served over HTTP. */
-    public BindRequest(
-            EndpointKind kind,
-            String endpointName,
-            String clientName,
-            String selector,
-            Prefetch prefetch,
-            RedeliveryOverride redelivery,
-            List<TopicFilter> topics,
-            String clientSession,
-            boolean concurrent) {
-        this(kind, endpointName, clientName, selector, prefetch, redelivery, topics, clientSession, concurrent, false);
-    }
     /** Creates a request for a consumer whose sessions process their messages one after another. */
     public BindRequest(
             EndpointKind kind,
@@ -60,7 +47,7 @@ public record BindRequest(
             RedeliveryOverride redelivery,
             List<TopicFilter> topics,
             String clientSession) {
-        this(kind, endpointName, clientName, selector, prefetch, redelivery, topics, clientSession, false);
+        this(kind, endpointName, clientName, selector, prefetch, redelivery, topics, clientSession, false, false);
     }
     /** Creates a request for a consumer that shares no session with others. */
     public BindRequest(

@@ -8,12 +8,12 @@ public final class Idempotent {
     public static boolean create(Runnable creation) {
         try {
             creation.run();
-return true;
+            return true;
         } catch (BrokerException e) {
             if (e.code() != ErrorCode.ALREADY_EXISTS) {
                 throw e;
-}
-return false;
+            }
+            return false;
         }
     }
 }

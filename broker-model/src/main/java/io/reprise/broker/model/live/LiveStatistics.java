@@ -50,50 +50,5 @@ public record LiveStatistics(
         long notRetainedMsgs) {
     /** The statistics of a VPN that is not being served. */
     public static final LiveStatistics NONE =
-            new LiveStatistics(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
-
-    /** Statistics without those of the snapshot quota. */
-    public LiveStatistics(
-            int subscribers,
-            long subjects,
-            long snapshots,
-            long snapshotBytes,
-            long cachedMsgs,
-            long cachedBytes,
-            long directMsgs,
-            long demotedMsgs,
-            long promotedMsgs,
-            long promotionDiscards,
-            long deliveredMsgs,
-            long directDiscards,
-            long intakeDiscards,
-            long slowSubscribersEnded,
-            long snapshotsServed,
-            long historyHits,
-            long recoveriesInSync,
-            long recoveriesResynced,
-            long evictedMsgs) {
-        this(
-                subscribers,
-                subjects,
-                snapshots,
-                snapshotBytes,
-                cachedMsgs,
-                cachedBytes,
-                directMsgs,
-                demotedMsgs,
-                promotedMsgs,
-                promotionDiscards,
-                deliveredMsgs,
-                directDiscards,
-                intakeDiscards,
-                slowSubscribersEnded,
-                snapshotsServed,
-                historyHits,
-                recoveriesInSync,
-                recoveriesResynced,
-                evictedMsgs,
-                0,
-                0);
-    }
+            new LiveStatistics(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 }

@@ -33,7 +33,8 @@ public interface EndpointAdministration {
      * @return whether this call created it
      */
     @Forwarded(CHANGE)
-    boolean createEndpointIfAbsent(EndpointKind kind, String name, EndpointSettings settings, List<TopicFilter> subscriptions);
+    boolean createEndpointIfAbsent(
+            EndpointKind kind, String name, EndpointSettings settings, List<TopicFilter> subscriptions);
 
     /**
      * Changes the settings of an endpoint.

@@ -24,25 +24,4 @@ public record EndpointHealth(
         long quotaUsedPercent,
         Set<WaitReason> waitReasons,
         Optional<ConsumerPause> pause,
-        Optional<String> leftoverSubscriptions) {
-
-    /** Creates the condition of an endpoint on which no consumer has to wait. */
-    public EndpointHealth(
-            EndpointCondition condition,
-            String reason,
-            long msgId,
-            int deliveryLimit,
-            String deliveryLimitSource,
-            long quotaUsedPercent) {
-        this(
-                condition,
-                reason,
-                msgId,
-                deliveryLimit,
-                deliveryLimitSource,
-                quotaUsedPercent,
-                Set.of(),
-                Optional.empty(),
-                Optional.empty());
-    }
-}
+        Optional<String> leftoverSubscriptions) {}

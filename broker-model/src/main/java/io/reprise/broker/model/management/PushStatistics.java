@@ -28,29 +28,4 @@ public record PushStatistics(
         long unreachedMsgs,
         long refusedAttempts,
         long failingSince,
-        int lastHttpStatus) {
-    /** Creates the statistics of an object that is not failing. */
-    public PushStatistics(
-            boolean up,
-            String lastFailureReason,
-            long lastFailureTime,
-            long inFlightMsgs,
-            long postedMsgs,
-            long ackedMsgs,
-            long failedMsgs,
-            long unreachedMsgs,
-            long refusedAttempts) {
-        this(
-                up,
-                lastFailureReason,
-                lastFailureTime,
-                inFlightMsgs,
-                postedMsgs,
-                ackedMsgs,
-                failedMsgs,
-                unreachedMsgs,
-                refusedAttempts,
-                0,
-                0);
-    }
-}
+        int lastHttpStatus) {}

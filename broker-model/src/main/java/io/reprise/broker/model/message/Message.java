@@ -137,49 +137,6 @@ public record Message(
                 null);
     }
 
-    /** A message without protocol-specific fields. */
-    public Message(
-            TopicName topic,
-            DeliveryMode deliveryMode,
-            int priority,
-            long ttlMillis,
-            long deliveryTimeMillis,
-            boolean dmqEligible,
-            boolean retained,
-            @Nullable String messageId,
-            long senderTimestampMillis,
-            @Nullable String correlationId,
-            @Nullable TopicName replyTo,
-            @Nullable String type,
-            @Nullable String contentType,
-            @Nullable String closure,
-            @Nullable PublisherStamp publisher,
-            Map<String, Object> properties,
-            BodyKind bodyKind,
-            byte[] body) {
-        this(
-                topic,
-                deliveryMode,
-                priority,
-                ttlMillis,
-                deliveryTimeMillis,
-                dmqEligible,
-                retained,
-                messageId,
-                senderTimestampMillis,
-                correlationId,
-                replyTo,
-                type,
-                contentType,
-                closure,
-                publisher,
-                properties,
-                bodyKind,
-                body,
-                MAX_QOS,
-                null,
-                null);
-    }
 
     /** Returns a builder for a persistent message to {@code topic}, with the default priority and no body. */
     public static MessageBuilder to(TopicName topic) {

@@ -12,10 +12,6 @@ import java.time.Duration;
 public record DeliveryPause(String id, EndpointNames endpoints, long openMsgs, Duration remaining, String waitingFor) {
     public static final Duration MAX_LIMIT = Duration.ofHours(1);
 
-    public DeliveryPause(String id, EndpointNames endpoints, long openMsgs, Duration remaining) {
-        this(id, endpoints, openMsgs, remaining, "");
-    }
-
     /** Whether all transactions have ended, so that a snapshot may begin. */
     public boolean drained() {
         return openMsgs == 0;

@@ -13,10 +13,6 @@ import java.util.Optional;
  */
 public record RecoveryPreview(
         List<Part> endpoints, List<String> warnings, List<RecoveryRisk> risks, Optional<Duration> estimatedTime) {
-    /** A preview without risks or an estimate. */
-    public RecoveryPreview(List<Part> endpoints, List<String> warnings) {
-        this(endpoints, warnings, List.of(), Optional.empty());
-    }
 
     /**
      * The counts of one endpoint.

@@ -34,35 +34,6 @@ public record RecoveryStatus(
         long firstDifferingMsgId,
         List<RecoveryRisk> risks,
         Optional<Duration> remainingTime) {
-    /** A status without differences or risks. */
-    public RecoveryStatus(
-            long id,
-            RecoveryRequest request,
-            Instant time,
-            RecoveryState state,
-            long totalMsgs,
-            long redoneMsgs,
-            long skippedMsgs,
-            long missingMsgs,
-            long blockingMsgId,
-            String reason) {
-        this(
-                id,
-                request,
-                time,
-                state,
-                totalMsgs,
-                redoneMsgs,
-                skippedMsgs,
-                missingMsgs,
-                blockingMsgId,
-                reason,
-                false,
-                0,
-                0,
-                List.of(),
-                Optional.empty());
-    }
 
     /** Says what a complete recovery did and checked, and no more. Empty in any other state. */
     public String summary() {

@@ -19,11 +19,6 @@ public record RestorePoint(
         EndpointNames endpoints,
         boolean covered,
         List<String> applications) {
-    /** A point without applications. */
-    public RestorePoint(
-            String name, Instant time, long commitNo, Source source, EndpointNames endpoints, boolean covered) {
-        this(name, time, commitNo, source, endpoints, covered, List.of());
-    }
 
     /** What ties a point to its backup. The ordinal is stored. */
     public enum Source {

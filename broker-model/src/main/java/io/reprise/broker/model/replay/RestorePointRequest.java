@@ -25,14 +25,9 @@ public record RestorePointRequest(
         String keepReplacedAs) {
     private static final NameRule NAME = new NameRule("restorePointName", 100);
 
-    /** A point without applications. */
-    public RestorePointRequest(String name, boolean replace, EndpointNames endpoints, String pauseId) {
-        this(name, replace, endpoints, pauseId, List.of(), Map.of(), "");
-    }
-
     /** Names the present position, for all endpoints. */
     public static RestorePointRequest named(String name) {
-        return new RestorePointRequest(name, false, EndpointNames.ALL, "");
+        return new RestorePointRequest(name, false, EndpointNames.ALL, "", List.of(), Map.of(), "");
     }
 
     public RestorePointRequest replacing() {

@@ -1,8 +1,8 @@
 package io.reprise.broker.ra.outbound;
 
-import io.reprise.broker.model.spi.StartupWait;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.StartupWait;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.Login;
 import io.reprise.broker.ra.environment.PendingSubscriptions;

@@ -1,11 +1,11 @@
 package io.reprise.broker.ra.outbound;
 
-import io.reprise.broker.model.spi.StartupWait;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.settings.Quantities;
 import io.reprise.broker.model.spi.StartProgress;
+import io.reprise.broker.model.spi.StartupWait;
 import io.reprise.broker.model.spi.artemis.FactoryProperties;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironmentProvider;

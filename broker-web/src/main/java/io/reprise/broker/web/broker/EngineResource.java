@@ -1,9 +1,9 @@
 package io.reprise.broker.web.broker;
 
-import io.reprise.broker.model.spi.ReplaySpi;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.EngineLocator;
 import io.reprise.broker.model.spi.RedeliverySpi;
+import io.reprise.broker.model.spi.ReplaySpi;
 import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.vpn.Replay;
 import jakarta.ejb.EJB;

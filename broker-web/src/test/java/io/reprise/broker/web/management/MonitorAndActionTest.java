@@ -112,7 +112,10 @@ class MonitorAndActionTest {
                                 43,
                                 44_000,
                                 45,
-                                46));
+                                46,
+                                0,
+                                0,
+                                0));
 
         JsonObject queue = server.as("monitor")
                 .get("SEMP/v2/monitor/" + VPN + "/queues/q?select=replay*,lastReplay*")

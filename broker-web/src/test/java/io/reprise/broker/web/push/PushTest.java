@@ -54,7 +54,7 @@ class PushTest extends PushFixture {
                 .isEqualTo(
                         IntStream.rangeClosed(1, 20).mapToObj(n -> "order " + n).toList());
         assertThat(hook.maxConcurrent()).isEqualTo(1);
-        assertThat(statistics(CONSUMER)).isEqualTo(new PushStatistics(true, "", 0, 0, 20, 20, 0, 0, 0));
+        assertThat(statistics(CONSUMER)).isEqualTo(new PushStatistics(true, "", 0, 0, 20, 20, 0, 0, 0, 0, 0));
         assertThat(statistics(POINT).ackedMsgs()).isEqualTo(20);
         assertThat(statistics(BINDING).up()).isTrue();
     }

@@ -18,7 +18,6 @@ import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.error.Idempotent;
 import io.reprise.broker.model.management.VpnAdministration;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.access.Credentials;

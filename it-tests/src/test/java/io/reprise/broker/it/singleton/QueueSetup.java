@@ -1,11 +1,10 @@
 package io.reprise.broker.it.singleton;
 
-import io.reprise.broker.model.publish.WorkUnit;
-import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.message.Message;
-import java.util.List;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Replay;
 import io.reprise.broker.model.vpn.Routing;
@@ -13,6 +12,7 @@ import jakarta.annotation.PostConstruct;
 import jakarta.ejb.EJB;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.Startup;
+import java.util.List;
 
 /** Calls the singletons while its application starts, without a loop. */
 @Singleton
@@ -32,7 +32,8 @@ public class QueueSetup {
         EndpointSettings settings = EndpointSettings.clientCreated(EndpointKind.QUEUE);
         routing.endpoints(caller).createEndpointIfAbsent(EndpointKind.QUEUE, QUEUE, settings, List.of());
         replay.status(caller, EndpointKind.QUEUE, QUEUE);
-        Message message = Message.to(TopicName.of(TopicName.QUEUE_PREFIX + QUEUE)).build();
+        Message message =
+                Message.to(TopicName.of(TopicName.QUEUE_PREFIX + QUEUE)).build();
         routing.connect(caller).commit(WorkUnit.publishing(message)).orThrow();
     }
 }

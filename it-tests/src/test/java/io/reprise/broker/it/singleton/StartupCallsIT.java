@@ -1,13 +1,13 @@
 package io.reprise.broker.it.singleton;
 
-import io.reprise.broker.it.suite.SuiteUsers;
-import io.reprise.broker.it.suite.RepriseClient;
-import io.reprise.broker.it.suite.BrokerEar;
-import io.reprise.broker.it.suite.SuiteServer;
-import io.reprise.broker.it.server.WildFlyServer;
-import io.reprise.broker.it.suite.TestSchema;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.it.server.WildFlyServer;
+import io.reprise.broker.it.suite.BrokerEar;
+import io.reprise.broker.it.suite.RepriseClient;
+import io.reprise.broker.it.suite.SuiteServer;
+import io.reprise.broker.it.suite.SuiteUsers;
+import io.reprise.broker.it.suite.TestSchema;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,8 @@ class StartupCallsIT {
     @Test
     void callsWaitForTheBrokerAndABootWithoutTheDatabaseStillEnds() throws IOException, SQLException {
         TestSchema schema = TestSchema.create();
-        try (WildFlyServer server = WildFlyServer.create(SuiteServer.settings(Path.of("target", "it", "startup-calls"), schema))) {
+        try (WildFlyServer server =
+                WildFlyServer.create(SuiteServer.settings(Path.of("target", "it", "startup-calls"), schema))) {
             server.start();
             server.management().deploy(BrokerEar.file());
             server.management()
@@ -34,7 +35,8 @@ class StartupCallsIT {
             server.stop();
 
             server.start();
-            RepriseClient client = new RepriseClient(server.httpUri(), SuiteUsers.SUITE.name(), SuiteUsers.SUITE.password());
+            RepriseClient client =
+                    new RepriseClient(server.httpUri(), SuiteUsers.SUITE.name(), SuiteUsers.SUITE.password());
             assertThat(client.depth(QueueSetup.QUEUE)).isEqualTo(2);
             server.stop();
 
