@@ -17,6 +17,7 @@ import io.reprise.broker.model.management.ActionCounts;
 import io.reprise.broker.model.management.ActionOutcome;
 import io.reprise.broker.model.management.DeadLetterCounts;
 import io.reprise.broker.model.management.DeadLetterFilter;
+import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.management.MessageMatches;
 import io.reprise.broker.model.management.MessageSelection;
@@ -27,7 +28,6 @@ import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.search.MessageSearch;
 import io.reprise.broker.model.search.SearchProgress;
-import io.reprise.broker.model.spi.MessagesSpi;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -38,7 +38,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Lists and manages an endpoint's messages. An instance stays valid when the VPN is reopened. Stateless and thread-safe. */
-public record EngineMessages(CallScope scope, EndpointKind kind, String name) implements MessagesSpi {
+public record EngineMessages(CallScope scope, EndpointKind kind, String name) implements EndpointMessages {
     private static final int PAGE_SIZE = 1_000;
 
     @Override

@@ -37,15 +37,11 @@ public interface EndpointMessages {
 
     /** Reads a message's properties and body without delivering it; empty if it is not on the endpoint. */
     @Forwarded(QUERY)
-    default Optional<Message> content(long msgId) {
-        throw new UnsupportedOperationException("content");
-    }
+    Optional<Message> content(long msgId);
 
     /** Returns the next matching messages in id order, including those in flight. It reads the content of each one that it examines. */
     @Forwarded(QUERY)
-    default MessageMatches search(MessageSearch search) {
-        throw new UnsupportedOperationException("search");
-    }
+    MessageMatches search(MessageSearch search);
 
     /** Returns the number of messages on the endpoint. */
     @Forwarded(QUERY)
@@ -71,15 +67,11 @@ public interface EndpointMessages {
      * @throws io.reprise.broker.model.error.BrokerException {@code NOT_ALLOWED} if the original is not UTF-8 text, or cannot be retried
      */
     @Forwarded(CHANGE)
-    default long editAndRetry(long msgId, String text) {
-        throw new UnsupportedOperationException("editAndRetry");
-    }
+    long editAndRetry(long msgId, String text);
 
     /** Retries the dead letters of a {@link DeadLetterGroup}. */
     @Forwarded(CHANGE)
-    default RetryResult retryGroup(String groupId) {
-        throw new UnsupportedOperationException("retryGroup");
-    }
+    RetryResult retryGroup(String groupId);
 
     /**
      * Takes one message off the endpoint, even while it is being redelivered. If a consumer has it, the action takes effect when that
@@ -91,9 +83,7 @@ public interface EndpointMessages {
      *     reason, or the error with which the target of a move rejects the message
      */
     @Forwarded(CHANGE)
-    default ActionOutcome act(long msgId, MessageAction action, Duration wait) {
-        throw new UnsupportedOperationException("act");
-    }
+    ActionOutcome act(long msgId, MessageAction action, Duration wait);
 
     /**
      * Like {@link #delete} or {@link #deadLetter}, and also {@linkplain #act acts} on matching messages in flight that have failed before.
@@ -101,9 +91,7 @@ public interface EndpointMessages {
      * @throws io.reprise.broker.model.error.BrokerException {@code NOT_SUPPORTED} for a move
      */
     @Forwarded(CHANGE)
-    default ActionCounts actOnAll(String selector, MessageAction action, Duration wait) {
-        throw new UnsupportedOperationException("actOnAll");
-    }
+    ActionCounts actOnAll(String selector, MessageAction action, Duration wait);
 
     /**
      * Counts the matching dead letters by line, and lists the 1,000 largest lines. If the filter names a line or a text, it counts by text, and
@@ -111,24 +99,18 @@ public interface EndpointMessages {
      * next call continues.
      */
     @Forwarded(QUERY)
-    default DeadLetterCounts countDeadLetters(DeadLetterFilter filter, Duration timeLimit) {
-        throw new UnsupportedOperationException("countDeadLetters");
-    }
+    DeadLetterCounts countDeadLetters(DeadLetterFilter filter, Duration timeLimit);
 
     /** Returns the exact number of matching messages, however long that takes. */
     @Forwarded(QUERY)
-    default long countMatching(DeadLetterFilter filter) {
-        throw new UnsupportedOperationException("countMatching");
-    }
+    long countMatching(DeadLetterFilter filter);
 
     /**
      * Like {@link #search}, among the messages that match a filter, and in either order. While the causes of dead letters are still being
      * read, a page can time out without examining a message.
      */
     @Forwarded(QUERY)
-    default MessageMatches find(DeadLetterFilter filter, MessageSearch search, boolean newestFirst) {
-        throw new UnsupportedOperationException("find");
-    }
+    MessageMatches find(DeadLetterFilter filter, MessageSearch search, boolean newestFirst);
 
     /**
      * Finds the dead letters that are the same published message from the same endpoint, as after a replay that failed again.
@@ -136,21 +118,15 @@ public interface EndpointMessages {
      * @return by the id of each given message that has a twin anywhere on the queue, the id of its oldest twin
      */
     @Forwarded(QUERY)
-    default Map<Long, Long> twinsOf(List<Long> msgIds) {
-        throw new UnsupportedOperationException("twinsOf");
-    }
+    Map<Long, Long> twinsOf(List<Long> msgIds);
 
     /** Like {@link #retry}, for a selection. */
     @Forwarded(CHANGE)
-    default RetryResult retrySelected(MessageSelection selection) {
-        throw new UnsupportedOperationException("retrySelected");
-    }
+    RetryResult retrySelected(MessageSelection selection);
 
     /** Like {@link #actOnAll}, for a selection. */
     @Forwarded(CHANGE)
-    default ActionCounts actOnSelected(MessageSelection selection, MessageAction action, Duration wait) {
-        throw new UnsupportedOperationException("actOnSelected");
-    }
+    ActionCounts actOnSelected(MessageSelection selection, MessageAction action, Duration wait);
 
     /** Removes the matching messages that are not in flight, and returns the number removed. */
     @Forwarded(CHANGE)

@@ -137,7 +137,6 @@ public record Message(
                 null);
     }
 
-
     /** Returns a builder for a persistent message to {@code topic}, with the default priority and no body. */
     public static MessageBuilder to(TopicName topic) {
         return new MessageBuilder(topic);
