@@ -34,6 +34,7 @@ test.afterEach(async ({ page }) => {
 });
 
 test("a queue's page sends a message, and forms count what they destroy", async ({ ui, page }) => {
+  await configure("PATCH", "/queues/orders", { respectTtlEnabled: false });
   await send({ "Solace-User-Property-customer": "42" });
   await open(ui, "queues/orders");
   await ui.button("Send a message").click();

@@ -2,7 +2,6 @@ export const DEFAULT_DEAD_MESSAGE_QUEUE = "#DEAD_MSG_QUEUE";
 
 const ENDPOINT = {
   deletion: "Its messages are deleted too, and its consumers are disconnected.",
-  initial: { ingressEnabled: true, egressEnabled: true },
   common: ["accessType", "permission", "ingressEnabled", "egressEnabled", "maxRedelivery", "deadMsgQueue"],
 };
 

@@ -18,7 +18,6 @@ export function openSendDialog({ queueName, ingressEnabled }) {
       body,
       headers: { "Content-Type": contentType },
     });
-    if (!ingressEnabled) return { warning: `${queueName} has discarded the message.` };
     // The answer does not report a discard, and the counter includes other senders' messages.
     return (await countDiscards().catch(() => before)) > before
       ? { warning: `${queueName} is discarding messages, and has probably discarded this one.` }

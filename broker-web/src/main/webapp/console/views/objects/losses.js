@@ -27,7 +27,7 @@ export async function planChange(kind, change, isNew) {
   const vpn = kind === VPNS ? change : { msgVpnName: route.value.vpn, [kind.collection]: [change] };
   try {
     const { data, meta } = await requestJson("PUT", "SEMP/v2/config/definitions", {
-      body: JSON.stringify({ definitionsVersion: 1, msgVpns: [vpn] }),
+      body: JSON.stringify({ definitionsVersion: 2, msgVpns: [vpn] }),
       query: { dryRun: true, onConflict: isNew ? "keep" : "merge" },
     });
     return { losses: descriptions(data), warnings: meta.warnings ?? [] };

@@ -3,13 +3,10 @@ package io.reprise.broker.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Collections;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the commands make of answers that are partial, or that replace something. */
 class IncidentAnswersTest {
@@ -134,23 +131,6 @@ class IncidentAnswersTest {
         assertThat(broker.run(4, "status")).contains("replay-stalled").doesNotContain("replay-log-filling");
         assertThat(broker.run(4, "status --json")).contains("replay-log-filling");
         assertThat(broker.run(0, "log show")).contains("The log is full");
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {20, 21})
-    void aTimeToLiveThatWasNotCheckedEverywhereIsMentioned(int endpoints) {
-        String route = "{'outcome':'receives','endpointType':'queue','endpointName':'q'}";
-        broker.answer("/reprise/rest/v1", 200, request -> "{}")
-                .answerSemp(
-                        "monitor/" + VPN + "routes",
-                        Collections.nCopies(endpoints, route).toString())
-                .answerSemp("config/" + VPN + "queues/q", "{'respectTtlEnabled':true}");
-
-        assertThat(broker.run(0, "publish news/eu text --ttl 1h").lines().filter(line -> line.contains("--ttl")))
-                .isEqualTo(
-                        endpoints == 20
-                                ? List.of()
-                                : List.of("Checked that --ttl takes effect on only 20 of 21 endpoints."));
     }
 
     @Test

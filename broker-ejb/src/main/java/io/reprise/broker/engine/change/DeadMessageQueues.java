@@ -24,10 +24,17 @@ public final class DeadMessageQueues {
     /** Returns the initial settings of the default dead message queue. */
     public static EndpointSettings defaultSettings() {
         return EndpointSettings.defaults(EndpointKind.QUEUE)
-                .with(EndpointAttributes.INGRESS_ENABLED, true)
-                .with(EndpointAttributes.EGRESS_ENABLED, true)
                 .with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE)
                 .with(EndpointAttributes.DEAD_MSG_QUEUE, "");
+    }
+
+    /** Returns whether these are the settings with which this release or an earlier one creates the default dead message queue. */
+    static boolean areInitial(EndpointSettings settings) {
+        EndpointSettings former = defaultSettings()
+                .with(EndpointSettings.formerDefaults(EndpointKind.QUEUE))
+                .with(EndpointAttributes.INGRESS_ENABLED, true)
+                .with(EndpointAttributes.EGRESS_ENABLED, true);
+        return settings.equals(defaultSettings()) || settings.equals(former);
     }
 
     static void requireDeletable(EndpointConfig endpoint) {

@@ -71,11 +71,10 @@ record EndpointImport(
             planSubscriptions(endpoint, Set.of());
             return;
         }
-        boolean hasInitialSettings =
-                isDeadMessageQueue(existing) && existing.settings().equals(DeadMessageQueues.defaultSettings())
-                        || kind == EndpointKind.QUEUE
-                                && existing.sources().declared()
-                                && !existing.sources().hasOverrides();
+        boolean hasInitialSettings = isDeadMessageQueue(existing) && DeadMessageQueues.areInitial(existing.settings())
+                || kind == EndpointKind.QUEUE
+                        && existing.sources().declared()
+                        && !existing.sources().hasOverrides();
         boolean topicChanged = isTopicChanged(endpoint, existing);
         planBuilder.reconcile(target, hasInitialSettings, differences(endpoint, existing, topicChanged), () -> {
             steps().change(kind, endpoint.name(), endpoint.settings(), -1, SettingSources.ADMINISTRATOR);

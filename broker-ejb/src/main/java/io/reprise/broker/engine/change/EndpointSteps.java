@@ -87,12 +87,15 @@ public record EndpointSteps(ConfigurationDraft draft) {
             EndpointKind kind, String name, EndpointSettings settings, Collection<TopicFilter> subscriptions) {
         DeclaredEndpoint topic = draft.directory().declarations().of(kind, name, subscriptions);
         if (topic == null || kind == EndpointKind.QUEUE) {
+            // Tells a choice from a former default, which 'reprise defaults upgrade' replaces.
+            Set<String> chosen = SettingSources.differences(EndpointSettings.defaults(kind), settings);
+            chosen.retainAll(EndpointSettings.formerDefaults(kind).keySet());
             return create(
                     kind,
                     name,
                     draft.retryDefaults().applyTo(name, settings),
                     subscriptions,
-                    retrySources(settings, SettingSources.APPLICATION));
+                    retrySources(settings, SettingSources.APPLICATION).with(chosen, SettingSources.APPLICATION));
         }
         new DeclarationSteps(draft, draft.directory().declarations()).createTargets(topic.settings());
         EndpointSettings declared = DeclarationSteps.follow(

@@ -10,7 +10,6 @@ import io.reprise.broker.model.definition.PlannedChange;
 import io.reprise.broker.model.definition.ReplayLogDefinition;
 import io.reprise.broker.model.definition.VpnDefinition;
 import io.reprise.broker.model.endpoint.EndpointSettings;
-import io.reprise.broker.model.endpoint.RejectToSender;
 import io.reprise.broker.model.management.RetryDefaults;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.settings.AttributeValues;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 public final class ImportWarnings {
     private static final Pattern HIDDEN_SPACE = Pattern.compile("^ | \\z|[\\p{Z}\\p{Cc}\\p{Cf}&&[^ ]]");
 
-    /** By setting, the one that must differ from its default for it to have an effect. */
+    /** By setting, the one that must not be false or 0 for it to have an effect. */
     private static final Map<String, String> REQUIRED = Map.of(
             "maxTtl",
             "respectTtlEnabled",
@@ -45,6 +45,8 @@ public final class ImportWarnings {
             "rejectLowPriorityMsgEnabled",
             "msgHistoryExpireTime",
             "maxMsgHistoryUsage");
+
+    private static final Set<Object> OFF = Set.of(false, 0L);
 
     private final VpnDefinition vpn;
     private final Set<List<String>> written = new HashSet<>();
@@ -99,13 +101,6 @@ public final class ImportWarnings {
     private void checkEndpoint(EndpointDefinition endpoint) {
         String label = EndpointConfig.label(endpoint.kind(), endpoint.name());
         EndpointSettings settings = endpoint.settings();
-        if (!settings.ingressEnabled()) {
-            String fate = settings.rejectMsgToSender() == RejectToSender.ALWAYS ? "refuses" : "discards";
-            add(label, "It " + fate + " what is published to it, because ingressEnabled is false.");
-        }
-        if (!settings.egressEnabled()) {
-            add(label, "It delivers nothing, because egressEnabled is false.");
-        }
         settings.quotaWarning().ifPresent(text -> add(label, text));
         checkEffects(
                 label,
@@ -126,12 +121,14 @@ public final class ImportWarnings {
     }
 
     private void checkEffects(String label, AttributeValues values, AttributeValues initial) {
-        Map<String, Object> off = values.declaration().defaults().toMap();
-        off.entrySet().retainAll(values.toMap().entrySet());
+        Map<String, Object> given = values.toMap();
+        Map<String, Object> defaults = values.declaration().defaults().toMap();
         for (AttributeChange change : ImportPlanBuilder.differences(initial, values)) {
             String name = change.name();
             String required = REQUIRED.get(name);
-            if (required != null && !off.containsKey(name) && off.containsKey(required)) {
+            if (required != null
+                    && !Objects.equals(given.get(name), defaults.get(name))
+                    && OFF.contains(given.get(required))) {
                 add(label, name + " has no effect without " + required + ".");
             }
         }

@@ -19,6 +19,7 @@ public record StagingSteps(ConfigurationDraft draft) {
     private static final EndpointSettings CLOSED_TO_CONSUMERS = EndpointSettings.defaults(EndpointKind.QUEUE)
             .with(EndpointAttributes.EGRESS_ENABLED, false)
             .with(EndpointAttributes.RESPECT_TTL_ENABLED, false)
+            .with(EndpointAttributes.GROUP_ORDER_ENABLED, false)
             .with(EndpointAttributes.PERMISSION, Permission.NO_ACCESS);
 
     private static final List<EndpointAttribute<?>> MESSAGE_LIMITS = List.of(

@@ -113,7 +113,7 @@ public final class AdmissionCheck {
             int maxBytes) {
         EndpointSettings settings = endpoint.settings();
         if (!settings.ingressEnabled()) {
-            return rejection(endpoint, ErrorCode.INGRESS_DISABLED, "ingressEnabled=false", "ingressEnabled=true");
+            return forDisabledIngress(endpoint);
         }
         if (sizeBytes > maxBytes) {
             return rejection(
@@ -132,6 +132,16 @@ public final class AdmissionCheck {
                     quotaSetting(settings) + "=" + settings.maxSpoolBytes() + " B");
         }
         return null;
+    }
+
+    private static Rejection forDisabledIngress(EndpointConfig endpoint) {
+        return rejection(endpoint, ErrorCode.INGRESS_DISABLED, "ingressEnabled=false", "ingressEnabled=true");
+    }
+
+    /** A queue without ingress fails a send that is addressed to it, whatever its policy for subscriptions is. */
+    public static Rejection closedToSender(EndpointConfig queue) {
+        Rejection rejection = forDisabledIngress(queue);
+        return new Rejection(rejection.code(), /* toSender= */ true, rejection.text(), rejection.keepsRoom());
     }
 
     /** Returns the name of the attribute that sets the endpoint's quota. */

@@ -12,6 +12,8 @@ import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.traffic.Traffic;
 import io.reprise.broker.model.endpoint.AccessType;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.WaitReason;
 import io.reprise.broker.model.work.Uninterruptibly;
 import java.util.EnumSet;
@@ -275,9 +277,13 @@ final class DispatchMonitor {
         return !messages.retries().isEmpty() && keepsOrderDuringDelays(flow);
     }
 
-    /** Several sessions have no order to keep. */
-    private boolean keepsOrderDuringDelays(EngineFlow flow) {
-        return config.keepsOrderDuringDelays() && flow.sessions().size() == 1;
+    /** Several sessions or competing consumers have no order to keep, and partitions keep only that of each key. */
+    boolean keepsOrderDuringDelays(EngineFlow flow) {
+        EndpointSettings settings = config.settings();
+        boolean hasOneOrder = settings.accessType() == AccessType.EXCLUSIVE
+                ? flow.sessions().size() == 1
+                : flow.isSerialBean() && !flows.compete(settings) && !partitions.areUsed();
+        return hasOneOrder && settings.get(EndpointAttributes.REDELIVERY_DELAY_ORDER_ENABLED);
     }
 
     /** A failing bean looks for {@link UntriedFirst untried messages}, so its retries keep their turn until it has succeeded. */

@@ -130,8 +130,8 @@ public final class EndpointDispatch {
 
     /** Binds a consumer; see {@link io.reprise.broker.model.spi.RedeliverySpi#bindFlow}. */
     public ConsumerFlow bind(EngineFlow flow) {
-
-        synchronized (monitor) {
+        // A bean that waits for a delayed message goes on when it gets a competitor.
+        monitor.changeAndWakeAll(() -> {
             checkSelectorAllowed(flow);
             monitor.flows().add(flow, config(), context().clock().instant());
             monitor.assignConsumers();
@@ -139,7 +139,7 @@ public final class EndpointDispatch {
                 monitor.messages().free().addScan(flow.scan());
                 monitor.messages().buffers().releaseAll();
             }
-        }
+        });
         wakeReplay();
         return flow;
     }

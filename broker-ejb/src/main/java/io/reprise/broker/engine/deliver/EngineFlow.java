@@ -270,6 +270,10 @@ public abstract class EngineFlow
         return request.clientName();
     }
 
+    boolean isSerialBean() {
+        return request.serialBean();
+    }
+
     String selector() {
         return request.selector();
     }

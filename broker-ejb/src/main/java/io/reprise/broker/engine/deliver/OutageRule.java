@@ -200,8 +200,8 @@ final class OutageRule {
 
     /** Whether the bean is promised the order of the whole endpoint (docs/guarantees.md). */
     private boolean isOrdered() {
-        return policy.serial()
-                && monitor.config().settings().accessType() == AccessType.EXCLUSIVE
-                && (flow.policy().backoffMillis(1) == 0 || monitor.config().keepsOrderDuringDelays());
+        boolean returnsAtOnce = monitor.config().settings().accessType() == AccessType.EXCLUSIVE
+                && flow.policy().backoffMillis(1) == 0;
+        return policy.serial() && (returnsAtOnce || monitor.keepsOrderDuringDelays(flow));
     }
 }

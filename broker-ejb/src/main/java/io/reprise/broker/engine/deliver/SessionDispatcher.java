@@ -366,7 +366,7 @@ final class SessionDispatcher {
     /** Whether delivery depends on a session's acknowledgements, because of group order or its limit of unacknowledged messages. */
     boolean awaitsAcknowledgements(EngineSession session) {
         synchronized (monitor) {
-            return monitor.config().ordersGroups()
+            return monitor.messages().groups().isUsed()
                     || !session.flow().hasCapacity(monitor.config().settings().maxDeliveredUnackedMsgsPerFlow());
         }
     }

@@ -1,7 +1,5 @@
 package io.reprise.broker.engine.endpoint;
 
-import io.reprise.broker.model.endpoint.AccessType;
-import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
@@ -109,12 +107,6 @@ public record EndpointConfig(
     /** Returns whether it orders the groups of new messages one by one. Partitions keep that order by themselves. */
     public boolean ordersGroups() {
         return settings.groupOrderEnabled() && settings.partitionCount() == 0;
-    }
-
-    /** Returns whether a consumer with one session waits for a message whose redelivery is delayed. */
-    public boolean keepsOrderDuringDelays() {
-        return settings.accessType() == AccessType.EXCLUSIVE
-                && settings.get(EndpointAttributes.REDELIVERY_DELAY_ORDER_ENABLED);
     }
 
     /** Returns the filters that route messages here: the subscriptions and, for a queue, its own queue topic. */

@@ -364,6 +364,9 @@ final class PublishPlanner {
         if (!encoded.message().deliveryMode().isGuaranteed() && !endpoint.acceptsDirect()) {
             return null;
         }
+        if (!endpoint.settings().ingressEnabled() && isGuaranteedSendTo(endpoint, encoded.message())) {
+            return recordRejection(target, AdmissionCheck.closedToSender(endpoint), encoded, totals);
+        }
         EndpointConfig staging =
                 StagingRouting.stagingQueue(endpoint, encoded.message().deliveryTimeMillis(), directory, draft);
         if (staging != null) {
@@ -390,6 +393,12 @@ final class PublishPlanner {
         placements.add(AdmissionCheck.placement(
                 endpoint, partition, encoded.message().priority(), expirationMillis, draft.nowMillis()));
         return null;
+    }
+
+    private boolean isGuaranteedSendTo(EndpointConfig endpoint, Message message) {
+        return message.deliveryMode().isGuaranteed()
+                && message.topic().isQueueTopic()
+                && queueId(message.topic().queueName()) == endpoint.id();
     }
 
     /**

@@ -56,7 +56,8 @@ final class SchemaMigration {
             "V30__format_level_6.sql");
 
     /** These run while all nodes are stopped. Those of later levels run while messages flow, so they must not copy or rewrite a table. */
-    private static final List<String> LEVEL_SEVEN = List.of("V31__format_level_7.sql");
+    private static final List<String> LEVEL_SEVEN =
+            List.of("V31__format_level_7.sql", "V32__former_endpoint_defaults.sql");
 
     private SchemaMigration() {}
 

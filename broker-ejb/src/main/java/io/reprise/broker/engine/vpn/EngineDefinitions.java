@@ -82,7 +82,7 @@ record EngineDefinitions(Vpns vpns, InstantSource clock) implements BrokerDefini
                 : new ImportOptions(options.dryRun(), false, false, options.onConflict(), options.expected());
         List<PlannedVpnImport> planned = new ArrayList<>();
         for (VpnDefinition read : document.readable().vpns()) {
-            VpnDefinition vpn = options.onConflict() == OnConflict.KEEP ? withKeptDefaults(read, document) : read;
+            VpnDefinition vpn = overExisting(read, document, options);
             problems.addAll(VpnImport.validate(vpn));
             planned.add(plan(vpn, planOptions, problems));
         }
@@ -101,6 +101,11 @@ record EngineDefinitions(Vpns vpns, InstantSource clock) implements BrokerDefini
                 consequences.warnings());
     }
 
+    private VpnDefinition overExisting(VpnDefinition read, DefinitionsDocument document, ImportOptions options) {
+        VpnDefinition vpn = options.onConflict() == OnConflict.KEEP ? withKeptDefaults(read, document) : read;
+        return document.named().overExisting(vpn, () -> currentOrInitial(vpn.name(), exportExisting(List.of(vpn))));
+    }
+
     /** If the VPN keeps its own retry defaults, the document's endpoints get those. */
     private VpnDefinition withKeptDefaults(VpnDefinition vpn, DefinitionsDocument document) {
         if (vpns.find(vpn.name()) == null) {
@@ -115,11 +120,7 @@ record EngineDefinitions(Vpns vpns, InstantSource clock) implements BrokerDefini
     /** Completes the document from the current settings, and imports it only if they are still current. */
     private ImportPlan merge(DefinitionsDocument document, ImportOptions options) {
         List<VpnDefinition> wanted = document.readable().vpns();
-        Definitions current = options.expected()
-                .orElseGet(() -> export(wanted.stream()
-                        .map(VpnDefinition::name)
-                        .filter(name -> vpns.find(name) != null)
-                        .toList()));
+        Definitions current = options.expected().orElseGet(() -> exportExisting(wanted));
         List<VpnDefinition> merged = wanted.stream()
                 .map(vpn -> document.named().merge(vpn, currentOrInitial(vpn.name(), current)))
                 .toList();
@@ -131,6 +132,13 @@ record EngineDefinitions(Vpns vpns, InstantSource clock) implements BrokerDefini
                         options.pruneMessages(),
                         OnConflict.REPLACE,
                         Optional.of(current)));
+    }
+
+    private Definitions exportExisting(List<VpnDefinition> wanted) {
+        return export(wanted.stream()
+                .map(VpnDefinition::name)
+                .filter(name -> vpns.find(name) != null)
+                .toList());
     }
 
     private VpnDefinition currentOrInitial(String name, Definitions current) {

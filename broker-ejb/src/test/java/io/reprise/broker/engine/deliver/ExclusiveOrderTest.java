@@ -153,7 +153,8 @@ class ExclusiveOrderTest {
     }
 
     @Test
-    void aMessageInARedeliveryDelayIsOvertaken() {
+    void aMessageInARedeliveryDelayIsOvertakenIfTheQueueAllowsThat() {
+        broker.change("q", EndpointAttributes.REDELIVERY_DELAY_ORDER_ENABLED, false);
         broker.change("q", EndpointAttributes.REDELIVERY_DELAY_ENABLED, true);
 
         running.apply(next(running), DeliveryAction.FAIL);

@@ -48,7 +48,15 @@ class EndpointSeriesTest {
 
     @Test
     void lateMessagesAreToldFromThoseThatAreNotDue() {
-        broker.createQueue("q", Map.of("redeliveryDelayEnabled", true, "redeliveryDelayInitialInterval", 60_000));
+        broker.createQueue(
+                "q",
+                Map.of(
+                        "redeliveryDelayEnabled",
+                        true,
+                        "redeliveryDelayOrderEnabled",
+                        false,
+                        "redeliveryDelayInitialInterval",
+                        60_000));
         long start = broker.clock().millis();
         broker.publish("q", 7, message -> message.deliveryTimeMillis(start + 86_400_000));
         broker.run(10);

@@ -234,9 +234,14 @@ class IncidentAlertsTest extends AlertFixture {
         broker.change(
                 ORDERS,
                 Map.of(
-                        "redeliveryDelayEnabled", true,
-                        "redeliveryDelayInitialInterval", 3_600_000,
-                        "redeliveryDelayMaxInterval", 3_600_000));
+                        "redeliveryDelayEnabled",
+                        true,
+                        "redeliveryDelayOrderEnabled",
+                        false,
+                        "redeliveryDelayInitialInterval",
+                        3_600_000,
+                        "redeliveryDelayMaxInterval",
+                        3_600_000));
         Consumer bean = broker.consume(ORDERS, 120);
         bean.settling = Settling.FAIL;
         broker.publish(ORDERS, 20);

@@ -118,7 +118,10 @@ class FailurePauseTest {
         ConsumerSession session = broker.consume("q");
         fail(session, 9);
         broker.administration.changeEndpoint(
-                EndpointKind.QUEUE, "q", TestVpn.queue().with(Map.of("redeliveryDelayEnabled", true)), -1);
+                EndpointKind.QUEUE,
+                "q",
+                TestVpn.queue().with(Map.of("redeliveryDelayEnabled", true, "redeliveryDelayOrderEnabled", false)),
+                -1);
 
         fail(session, 1);
 

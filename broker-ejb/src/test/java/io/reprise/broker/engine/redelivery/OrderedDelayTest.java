@@ -28,11 +28,11 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a delayed message keeps its place with {@code redeliveryDelayOrderEnabled}. */
+/** Tests that a delayed message keeps its place, as {@code redeliveryDelayOrderEnabled} says by default. */
 class OrderedDelayTest extends QueueFixture {
     @BeforeEach
     void publishTwo() {
-        change("q", Map.of("redeliveryDelayEnabled", true, "redeliveryDelayOrderEnabled", true, "maxRedelivery", 4));
+        change("q", Map.of("redeliveryDelayEnabled", true, "maxRedelivery", 4));
         publish("first");
         publish("second");
     }

@@ -132,6 +132,7 @@ class RemoteRedeliveryTest extends ReceiverFixture {
     @Test
     void aClientThatConnectsForEachMessageGetsUntriedOnesDespiteItsPrefetch() {
         set("redeliveryDelayEnabled", true);
+        set("redeliveryDelayOrderEnabled", false);
         publish("q", "a", "b", "c");
         Link failing = connect();
         IntStream.range(0, 3).forEach(index -> settle(failing, index, Outcome.FAIL));

@@ -205,6 +205,8 @@ class RetryShareTest {
                                 0,
                                 "redeliveryDelayEnabled",
                                 true,
+                                "redeliveryDelayOrderEnabled",
+                                false,
                                 "redeliveryDelayMaxInterval",
                                 DELAY.toMillis()))
                         .with(changes),

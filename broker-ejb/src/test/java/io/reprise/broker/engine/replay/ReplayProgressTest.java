@@ -107,6 +107,7 @@ class ReplayProgressTest {
     @Test
     void messagesInBackoffDoNotStallTheReplay() {
         broker.change("q", EndpointAttributes.REDELIVERY_DELAY_ENABLED, true);
+        broker.change("q", EndpointAttributes.REDELIVERY_DELAY_ORDER_ENABLED, false);
 
         assertAllArriveWithoutAcknowledgement((session, delivery) -> session.apply(delivery, DeliveryAction.FAIL));
     }

@@ -44,6 +44,7 @@ import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -157,8 +158,7 @@ class TransfersTest {
         createOrders(Map.of("maxMsgSpoolUsage", 0));
         transfers.hold(ORDERS);
         publish(order("older"));
-        changeOrders(Map.of("maxMsgSpoolUsage", 0, "ingressEnabled", false));
-        publish(order("newer"));
+        logOnly(Map.of("maxMsgSpoolUsage", 0), Message.to(TopicName.of("news")).text("newer"));
         var replays = broker.replay();
         ReplayRequest all = ReplayRequest.from(new ReplayStart.Beginning());
 
@@ -178,14 +178,24 @@ class TransfersTest {
         createOrders(Map.of("lastValueKey", "key"));
         transfers.hold(ORDERS);
         publish(order("older").property("key", "a"));
-        changeOrders(Map.of("lastValueKey", "key", "ingressEnabled", false));
-        publish(order("newer").property("key", "a"));
+        logOnly(
+                Map.of("lastValueKey", "key"),
+                Message.to(TopicName.of("news")).text("newer").property("key", "a"));
 
         broker.replay().start(MANAGEMENT, ORDERS.kind(), "orders", ReplayRequest.from(new ReplayStart.Beginning()));
         await().until(() -> texts(ORDERS).contains("newer"));
         transfers.release(ORDERS);
 
         assertThat(texts(ORDERS)).containsExactly("older", "newer", "older");
+    }
+
+    /** Publishes a message to {@code news} that the queue skips, but that its replay finds. */
+    private void logOnly(Map<String, ?> attributes, MessageBuilder message) {
+        Map<String, Object> closed = new HashMap<>(attributes);
+        closed.putAll(Map.of("ingressEnabled", false, "rejectMsgToSenderOnDiscardBehavior", "never"));
+        changeOrders(closed);
+        broker.administration().addSubscription(ORDERS.kind(), "orders", TopicFilter.of("news"));
+        publish(message);
     }
 
     private void createLog() {

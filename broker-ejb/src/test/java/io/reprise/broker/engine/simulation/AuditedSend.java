@@ -4,6 +4,7 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.message.MessageCodec;
+import io.reprise.broker.model.topic.TopicName;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -112,7 +113,9 @@ final class AuditedSend {
         Violation.check(
                 arrived
                         ? admitting != null && isAllowed(admitting)
-                        : admitting == null || endpoint.isStagingQueue() || !isRequired(admitting),
+                        : admitting == null
+                                || endpoint.isStagingQueue()
+                                || !(isRequired(admitting) || isAddressedWhileClosed(endpoint, admitting)),
                 "routing",
                 "%s on %s: arrived=%s",
                 send,
@@ -127,6 +130,13 @@ final class AuditedSend {
 
     private boolean isAllowed(EndpointSettings settings) {
         return settings.ingressEnabled() && send.bodyBytes() <= settings.maxMsgSizeBytes();
+    }
+
+    /** Such a send must fail, whatever the queue's policy is. */
+    private boolean isAddressedWhileClosed(EndpointConfig queue, EndpointSettings settings) {
+        return !settings.ingressEnabled()
+                && !send.isDirect()
+                && send.topic().equals(TopicName.QUEUE_PREFIX + queue.name());
     }
 
     private static boolean isRequired(EndpointSettings settings) {

@@ -41,6 +41,7 @@ final class EndpointSteps {
                             Type.SHARED,
                             Type.PARTITIONED,
                             Type.GROUPED,
+                            Type.DEFAULT,
                             Type.LAST_VALUES);
             steps.add(new Create(name, type, choices.pick("t/>", "t/>", "t/0")));
             if (choices.sometimes("priorities", 70)) {
@@ -62,6 +63,7 @@ final class EndpointSteps {
     }
 
     enum Type {
+        DEFAULT,
         EXCLUSIVE,
         SHARED,
         PARTITIONED,
@@ -75,6 +77,7 @@ final class EndpointSteps {
         public void apply(World world) {
             Map<String, ?> attributes = switch (type) {
                 case EXCLUSIVE, TOPIC_ENDPOINT -> Map.of();
+                case DEFAULT -> Map.of("groupOrderEnabled", true, DELAY_ORDER, true);
                 case SHARED -> Map.of("accessType", "non-exclusive");
                 case GROUPED -> Map.of("accessType", "non-exclusive", "groupOrderEnabled", true);
                 case LAST_VALUES -> Map.of("accessType", "non-exclusive", "lastValueKey", Send.LAST_VALUE_KEY);

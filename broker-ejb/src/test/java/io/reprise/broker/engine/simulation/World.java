@@ -64,6 +64,8 @@ final class World implements AutoCloseable {
     void createEndpoint(EndpointKind kind, String name, Map<String, ?> attributes, List<TopicFilter> filters) {
         EndpointSettings settings = EndpointSettings.clientCreated(kind)
                 .with(Map.of("permission", "consume", "maxBindCount", 10, "deadMsgQueue", Ledger.DEAD))
+                // The invariants on order are strictest without these, so steps turn them on.
+                .with(Map.of("groupOrderEnabled", false, "redeliveryDelayOrderEnabled", false))
                 .with(attributes);
         createEndpoint(name, settings, filters);
     }

@@ -92,7 +92,7 @@ class DefinitionsRoundTripTest {
                 vpn.put(kind.collection(), List.of(object(kind)));
             }
         }
-        return Map.of("definitionsVersion", 1L, "msgVpns", List.of(vpn));
+        return Map.of("definitionsVersion", 2L, "msgVpns", List.of(vpn));
     }
 
     private static Map<String, Object> object(ObjectKind kind) {
@@ -326,14 +326,14 @@ class DefinitionsRoundTripTest {
 
     @Test
     void structuralErrorsInADocumentAreReported() {
-        DefinitionsDocument read = document("{'definitionsVersion':2,'msgVpns':[{'msgVpnName':'default','queues':["
+        DefinitionsDocument read = document("{'definitionsVersion':3,'msgVpns':[{'msgVpnName':'default','queues':["
                 + "{'queueName':'a','subscriptions':[{'subscriptionTopic':'t'},{'subscriptionTopic':'t'}]},"
                 + "{'queueName':'b','subscriptions':[{'subscriptionTopic':'t','colour':1}]}],"
                 + "'aclProfiles':[{'aclProfileName':'p','publishTopicExceptions':[{'publishTopicException':'x',"
                 + "'publishTopicExceptionSyntax':'mqtt'}]}]}]}");
 
         assertThat(read.problems().toString())
-                .contains("definitionsVersion = 2")
+                .contains("definitionsVersion = 3")
                 .contains("subscriptionTopic 't' is defined twice")
                 .contains("colour = 1")
                 .contains("publishTopicExceptionSyntax = mqtt");

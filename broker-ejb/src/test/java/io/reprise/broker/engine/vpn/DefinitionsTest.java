@@ -367,7 +367,10 @@ class DefinitionsTest {
         broker.createQueue("q");
         String before = text(exported());
         // The import looks up the VPN three times: to check that it exists, to plan, and to apply the plan.
-        lookupActions.addAll(List.of(() -> {}, () -> {}, () -> broker.createQueue("r")));
+        lookupActions.addAll(List.of(
+                () -> {},
+                () -> {},
+                () -> broker.createQueue("r", TestVpn.queue().shared())));
 
         assertThatThrownBy(() -> importDocument(",'queues':[{'queueName':'r'},{'queueName':'s'}]", FAIL))
                 .isInstanceOfSatisfying(

@@ -200,18 +200,12 @@ class ImportConsequencesTest {
 
     @Test
     void warnsOfWhatIsCreatedOrChanged() {
-        String queues = "'queues':[{'queueName':'a ','maxTtl':5},{'queueName':'b\\u200b'}]";
+        String queues = "'queues':[{'queueName':'a ','maxTtl':5,'respectTtlEnabled':false},{'queueName':'b\\u200b'}]";
 
         assertThat(String.join("\n", merge(queues).warnings()))
-                .contains(
-                        "U+0020",
-                        "U+200B",
-                        "discards what is published",
-                        "maxTtl has no effect without respectTtlEnabled");
+                .contains("U+0020", "U+200B", "maxTtl has no effect without respectTtlEnabled");
         assertThat(merge(queues).warnings()).isEmpty();
-        assertThat(mergeQueue("'ingressEnabled':true,'egressEnabled':true,'maxTtl':5,'respectTtlEnabled':true")
-                        .warnings())
-                .isEmpty();
+        assertThat(mergeQueue("'maxTtl':5").warnings()).isEmpty();
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * used once, by one thread.
  */
 public final class DefinitionsReader {
+    private static final List<Object> VERSIONS = List.of(Definitions.FIRST_VERSION, Definitions.VERSION);
+
     private final List<DefinitionProblem> problems = new ArrayList<>();
     private final Map<Object, Map<String, @Nullable Object>> named = new HashMap<>();
 
@@ -61,11 +64,11 @@ public final class DefinitionsReader {
         Object version = root.take(DefinitionNames.VERSION);
         if (version == null) {
             root.addProblem(ErrorCode.MISSING_PARAMETER, DefinitionNames.VERSION + " is missing");
-        } else if (!version.equals(Definitions.VERSION)) {
+        } else if (!VERSIONS.contains(version)) {
             root.addProblem(
                     ErrorCode.NOT_SUPPORTED,
-                    DefinitionNames.VERSION + " = " + version + "; allowed: " + Definitions.VERSION
-                            + ErrorText.quotesHint(version, literal -> literal.equals(Definitions.VERSION)));
+                    DefinitionNames.VERSION + " = " + version + "; allowed: " + Definitions.FIRST_VERSION + " or "
+                            + Definitions.VERSION + ErrorText.quotesHint(version, VERSIONS::contains));
         }
         List<VpnDefinition> vpns = new ArrayList<>();
         for (DefinitionEntry entry : root.takeList(DefinitionNames.VPNS)) {
@@ -76,7 +79,7 @@ public final class DefinitionsReader {
         }
         root.rejectUnknownAttributes();
         vpns.sort(Comparator.comparing(VpnDefinition::name));
-        NamedSettings settings = new NamedSettings(named);
+        NamedSettings settings = new NamedSettings(named, Objects.equals(version, Definitions.FIRST_VERSION));
         vpns.replaceAll(vpn -> settings.withDefaultsOf(vpn.settings(), vpn));
         return new DefinitionsDocument(new Definitions(List.copyOf(vpns)), List.copyOf(problems), settings);
     }

@@ -1,23 +1,28 @@
 package io.reprise.broker.model.definition;
 
+import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.RetryDefaults;
 import io.reprise.broker.model.management.VpnSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The settings that a document spells out for each object, which are the only ones that {@link OnConflict#MERGE} changes. Immutable. */
 public final class NamedSettings {
-    static final NamedSettings ALL = new NamedSettings(Map.of());
+    static final NamedSettings ALL = new NamedSettings(Map.of(), false);
 
     /** An object without an entry names all its settings. The values may be secrets. */
     private final Map<Object, Map<String, @Nullable Object>> byObject;
 
-    NamedSettings(Map<Object, Map<String, @Nullable Object>> byObject) {
+    private final boolean omitsFormerDefaults;
+
+    NamedSettings(Map<Object, Map<String, @Nullable Object>> byObject, boolean omitsFormerDefaults) {
         this.byObject = Map.copyOf(byObject);
+        this.omitsFormerDefaults = omitsFormerDefaults;
     }
 
     /** Identifies an object of a VPN; the VPN's own key is its name. */
@@ -74,6 +79,35 @@ public final class NamedSettings {
                 wanted.name(), wanted.settings(), List.copyOf(endpoints), wanted.replayLogs(), wanted.objects());
     }
 
+    /**
+     * Returns the document's VPN as it applies to an existing one. A document of the first version omits the {@linkplain
+     * EndpointSettings#formerDefaults former defaults}, so its silence about those attributes must not change an endpoint.
+     */
+    public VpnDefinition overExisting(VpnDefinition wanted, Supplier<VpnDefinition> current) {
+        if (!omitsFormerDefaults) {
+            return wanted;
+        }
+        RetryDefaults defaults = RetryDefaults.of(wanted.settings());
+        List<EndpointDefinition> endpoints = merge(
+                wanted.endpoints(),
+                current.get().endpoints(),
+                each -> key(wanted.name(), each.kind(), each.name()),
+                (each, old, named) -> {
+                    Map<String, Object> kept = old.settings().toMap();
+                    kept.keySet()
+                            .retainAll(
+                                    EndpointSettings.formerDefaults(each.kind()).keySet());
+                    kept.keySet().removeAll(named.keySet());
+                    kept.keySet()
+                            .removeAll(defaults.endpointAttributes(each.name()).keySet());
+                    EndpointSettings settings = each.settings()
+                            .with(kept)
+                            .withUnset(each.settings().values().unset());
+                    return new EndpointDefinition(each.kind(), each.name(), settings, each.subscriptions());
+                });
+        return new VpnDefinition(wanted.name(), wanted.settings(), endpoints, wanted.replayLogs(), wanted.objects());
+    }
+
     private interface Merger<T> {
         T merge(T wanted, T current, Map<String, @Nullable Object> named);
     }
@@ -91,7 +125,9 @@ public final class NamedSettings {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof NamedSettings that && byObject.equals(that.byObject);
+        return other instanceof NamedSettings that
+                && byObject.equals(that.byObject)
+                && omitsFormerDefaults == that.omitsFormerDefaults;
     }
 
     @Override

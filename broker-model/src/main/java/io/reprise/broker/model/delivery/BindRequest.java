@@ -24,6 +24,8 @@ import java.util.List;
  * @param concurrent whether a session processes several messages at once. It then receives the next message of an
  *     ordered group only when the previous one is settled
  * @param overHttp whether the messages go on to a polling HTTP consumer or a webhook, which a recovery cannot restart
+ * @param serialBean whether the consumer is a bean with {@code maxSession=1}. As the only consumer, it keeps the order through a redelivery
+ *     delay even on a non-exclusive endpoint
  */
 public record BindRequest(
         EndpointKind kind,
@@ -35,7 +37,8 @@ public record BindRequest(
         List<TopicFilter> topics,
         String clientSession,
         boolean concurrent,
-        boolean overHttp) {
+        boolean overHttp,
+        boolean serialBean) {
 
     /** Creates a request for a consumer whose sessions process their messages one after another. */
     public BindRequest(
@@ -47,7 +50,18 @@ public record BindRequest(
             RedeliveryOverride redelivery,
             List<TopicFilter> topics,
             String clientSession) {
-        this(kind, endpointName, clientName, selector, prefetch, redelivery, topics, clientSession, false, false);
+        this(
+                kind,
+                endpointName,
+                clientName,
+                selector,
+                prefetch,
+                redelivery,
+                topics,
+                clientSession,
+                false,
+                false,
+                false);
     }
     /** Creates a request for a consumer that shares no session with others. */
     public BindRequest(
@@ -80,7 +94,17 @@ public record BindRequest(
     /** Returns a copy for a {@linkplain #concurrent concurrent} consumer. */
     public BindRequest asConcurrent() {
         return new BindRequest(
-                kind, endpointName, clientName, selector, prefetch, redelivery, topics, clientSession, true, overHttp);
+                kind,
+                endpointName,
+                clientName,
+                selector,
+                prefetch,
+                redelivery,
+                topics,
+                clientSession,
+                true,
+                overHttp,
+                serialBean);
     }
 
     /** Returns a copy for a consumer that is served {@linkplain #overHttp over HTTP}. */
@@ -95,6 +119,23 @@ public record BindRequest(
                 topics,
                 clientSession,
                 concurrent,
+                true,
+                serialBean);
+    }
+
+    /** Returns a copy for a {@linkplain #serialBean bean with one session}. */
+    public BindRequest asSerialBean() {
+        return new BindRequest(
+                kind,
+                endpointName,
+                clientName,
+                selector,
+                prefetch,
+                redelivery,
+                topics,
+                clientSession,
+                concurrent,
+                overHttp,
                 true);
     }
 }

@@ -41,9 +41,9 @@ public final class EndpointAttributes {
             "",
             "Client username with full access."));
     public static final EndpointAttribute<Boolean> INGRESS_ENABLED =
-            declare(flag("ingressEnabled", "Whether the endpoint accepts messages."));
+            declare(flagOn("ingressEnabled", "Whether the endpoint accepts messages."));
     public static final EndpointAttribute<Boolean> EGRESS_ENABLED =
-            declare(flag("egressEnabled", "Whether the endpoint delivers messages."));
+            declare(flagOn("egressEnabled", "Whether the endpoint delivers messages."));
     public static final EndpointAttribute<Long> MAX_SPOOL_USAGE = declare(wholeNumber(
                     "maxMsgSpoolUsage",
                     "MB",
@@ -127,7 +127,7 @@ public final class EndpointAttributes {
             "Time to live of messages that arrive without one; 0 means none. Requires respectTtlEnabled."));
 
     public static final EndpointAttribute<Boolean> RESPECT_TTL_ENABLED = declare(
-            flag("respectTtlEnabled", "Whether messages expire according to the sender's time to live and maxTtl."));
+            flagOn("respectTtlEnabled", "Whether messages expire according to the sender's time to live and maxTtl."));
     public static final EndpointAttribute<String> DEAD_MSG_QUEUE = declare(Declaration.of(
             "deadMsgQueue",
             new QueueNameOrNone(),
@@ -143,11 +143,8 @@ public final class EndpointAttributes {
                     "Queue that receives expired messages. By default they go where other dead messages go. If empty, they are deleted."));
 
     public static final EndpointAttribute<Boolean> COUNT_LOST_DELIVERIES = declare(
-            Declaration.of(
+            flagOn(
                     "countLostDeliveries",
-                    new AttributeType.Flag(),
-                    "",
-                    true,
                     "Whether repeatedly losing an AMQP, MQTT or core connection counts as a failed attempt at the message that was sent alone."));
     public static final EndpointAttribute<Boolean> RESPECT_DMQ_ELIGIBLE_ENABLED = declare(flag(
             "respectDmqEligibleEnabled",
@@ -190,7 +187,7 @@ public final class EndpointAttributes {
                             + " and can change only while the queue is empty.")
             .onQueuesOnly());
 
-    public static final EndpointAttribute<Boolean> GROUP_ORDER_ENABLED = declare(flag(
+    public static final EndpointAttribute<Boolean> GROUP_ORDER_ENABLED = declare(flagOn(
             "groupOrderEnabled",
             "Whether messages with the same JMSXGroupID are delivered in order, to one session at a time. "
                     + "A change applies to messages that arrive afterwards."));
@@ -219,10 +216,11 @@ public final class EndpointAttributes {
                     .onQueuesOnly())
             .unlimitedAtZero();
 
-    public static final EndpointAttribute<Boolean> REDELIVERY_DELAY_ORDER_ENABLED = declare(flag(
+    public static final EndpointAttribute<Boolean> REDELIVERY_DELAY_ORDER_ENABLED = declare(flagOn(
             "redeliveryDelayOrderEnabled",
             "Whether later messages wait for one whose redelivery is delayed. "
-                    + "It applies to an exclusive endpoint whose consumer has one session."));
+                    + "It applies to the one session of an exclusive endpoint's consumer, and to a bean with maxSession=1 "
+                    + "that is the only consumer of an endpoint without partitions."));
 
     /** All endpoint attributes, in the order in which the management API writes them. */
     public static final List<EndpointAttribute<?>> ALL = List.copyOf(DECLARED);
@@ -250,6 +248,10 @@ public final class EndpointAttributes {
 
     private static Declaration<Boolean> flag(String name, String text) {
         return Declaration.of(name, new AttributeType.Flag(), "", false, text);
+    }
+
+    private static Declaration<Boolean> flagOn(String name, String text) {
+        return Declaration.of(name, new AttributeType.Flag(), "", true, text);
     }
 
     private static Declaration<Long> wholeNumber(

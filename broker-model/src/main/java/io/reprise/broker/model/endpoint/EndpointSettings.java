@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The complete, validated {@linkplain EndpointAttributes settings} of one endpoint. Immutable. */
 public record EndpointSettings(EndpointKind kind, AttributeValues values) {
@@ -34,44 +35,53 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
         return new EndpointSettings(kind, EndpointAttributes.of(kind).defaults().withUnset(RETRY_ATTRIBUTES));
     }
 
-    /** Returns the defaults for an endpoint that an administrator creates. */
+    /** Returns the defaults. Such an endpoint accepts and delivers messages, and respects their time to live and their groups. */
     public static EndpointSettings defaults(EndpointKind kind) {
         return kind == EndpointKind.QUEUE ? QUEUE_DEFAULTS : TOPIC_ENDPOINT_DEFAULTS;
     }
 
+    /** Returns the attributes whose defaults were different in the releases 1.x, with those earlier values. */
+    public static Map<String, Object> formerDefaults(EndpointKind kind) {
+        Map<String, Object> former = new LinkedHashMap<>();
+        Stream.of(
+                        EndpointAttributes.INGRESS_ENABLED,
+                        EndpointAttributes.EGRESS_ENABLED,
+                        EndpointAttributes.RESPECT_TTL_ENABLED,
+                        EndpointAttributes.GROUP_ORDER_ENABLED,
+                        EndpointAttributes.REDELIVERY_DELAY_ORDER_ENABLED)
+                .forEach(attribute -> former.put(attribute.toString(), false));
+        RejectToSender policy = kind == EndpointKind.QUEUE ? RejectToSender.WHEN_ENABLED : RejectToSender.NEVER;
+        former.put(EndpointAttributes.REJECT_MSG_TO_SENDER.toString(), policy.sempName(kind));
+        return former;
+    }
+
     /**
-     * Returns the settings for an endpoint that a bean, a client or an embedding program creates. Ingress, egress and
-     * expiry are enabled. A subscription accepts large messages, because it would skip them without telling their publisher.
+     * Returns the settings for an endpoint that a bean, a client or an embedding program creates: the {@link #defaults}, except that a
+     * subscription accepts large messages, because its subscriber cannot choose a limit.
      */
     public static EndpointSettings clientCreated(EndpointKind kind) {
-        return (kind == EndpointKind.QUEUE ? defaults(kind) : defaults(kind).withLargeMessages())
-                .with(EndpointAttributes.INGRESS_ENABLED, true)
-                .with(EndpointAttributes.EGRESS_ENABLED, true)
-                .with(EndpointAttributes.RESPECT_TTL_ENABLED, true);
+        return kind == EndpointKind.QUEUE ? defaults(kind) : defaults(kind).withLargeMessages();
     }
 
     /**
      * Returns the Jakarta Messaging defaults, used for destinations declared in the application server. Any client may consume, a
-     * queue is non-exclusive, keeps groups in order and accepts large messages, and {@link #withStandardDelivery} applies.
+     * queue is non-exclusive, large messages are accepted, and {@link #withStandardDelivery} applies.
      */
     public static EndpointSettings standard(EndpointKind kind) {
-        EndpointSettings settings =
-                clientCreated(kind).withStandardDelivery().with(EndpointAttributes.PERMISSION, Permission.CONSUME);
-        return kind == EndpointKind.QUEUE
-                ? settings.shared()
-                        .with(EndpointAttributes.GROUP_ORDER_ENABLED, true)
-                        .withLargeMessages()
-                : settings;
+        EndpointSettings settings = defaults(kind)
+                .withLargeMessages()
+                .withStandardDelivery()
+                .with(EndpointAttributes.PERMISSION, Permission.CONSUME);
+        return kind == EndpointKind.QUEUE ? settings.shared() : settings;
     }
 
     private EndpointSettings withLargeMessages() {
         return with(EndpointAttributes.MAX_MSG_SIZE, (long) LargeBody.MAX_BYTES);
     }
 
-    /** Returns these settings with time to live and priority respected, and a limit of {@value #STANDARD_DELIVERIES} deliveries. */
+    /** Returns these settings with priorities respected, and a limit of {@value #STANDARD_DELIVERIES} deliveries. */
     public EndpointSettings withStandardDelivery() {
-        return with(EndpointAttributes.RESPECT_TTL_ENABLED, true)
-                .with(EndpointAttributes.RESPECT_MSG_PRIORITY_ENABLED, true)
+        return with(EndpointAttributes.RESPECT_MSG_PRIORITY_ENABLED, true)
                 .with(EndpointAttributes.MAX_REDELIVERY, (long) STANDARD_DELIVERIES)
                 .withUnset(values.unset());
     }

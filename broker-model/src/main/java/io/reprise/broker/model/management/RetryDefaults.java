@@ -46,7 +46,8 @@ public record RetryDefaults(long maxRedelivery, Duration firstDelay, Duration ma
         }
         if (!firstDelay.isZero()) {
             attributes.put(EndpointAttributes.REDELIVERY_DELAY_ENABLED.toString(), true);
-            // The application did not ask for the delay, so it must not lose its order by it.
+            // An existing endpoint may lack this, and must not lose its order by a delay that its application did not
+            // ask for.
             attributes.put(EndpointAttributes.REDELIVERY_DELAY_ORDER_ENABLED.toString(), true);
             attributes.put(EndpointAttributes.REDELIVERY_DELAY_INITIAL_INTERVAL.toString(), firstDelay.toMillis());
         }

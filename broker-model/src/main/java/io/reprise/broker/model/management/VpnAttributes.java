@@ -122,7 +122,7 @@ public final class VpnAttributes {
             "ms",
             0L,
             "The first redelivery delay of new endpoints; 0 gives them no default. "
-                    + "They also get redeliveryDelayEnabled and redeliveryDelayOrderEnabled.");
+                    + "They also get redeliveryDelayEnabled.");
 
     public static final Attribute<Long> DEFAULT_REDELIVERY_DELAY_MAX_INTERVAL = ALL.declare(
             "defaultRedeliveryDelayMaxInterval",

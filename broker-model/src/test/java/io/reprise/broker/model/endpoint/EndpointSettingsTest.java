@@ -33,8 +33,8 @@ class EndpointSettingsTest {
         expected.put("accessType", "exclusive");
         expected.put("permission", "no-access");
         expected.put("owner", "");
-        expected.put("ingressEnabled", false);
-        expected.put("egressEnabled", false);
+        expected.put("ingressEnabled", true);
+        expected.put("egressEnabled", true);
         expected.put("maxMsgSpoolUsage", 5000L);
         expected.put("maxMsgSpoolBytes", 0L);
         expected.put("maxMsgSize", 10_000_000L);
@@ -51,7 +51,7 @@ class EndpointSettingsTest {
         expected.put("deliveryDelay", 0L);
         expected.put("maxTtl", 0L);
         expected.put("defaultTtl", 0L);
-        expected.put("respectTtlEnabled", false);
+        expected.put("respectTtlEnabled", true);
         expected.put("deadMsgQueue", "#DEAD_MSG_QUEUE");
         expected.put("expiryMsgQueue", "#deadMsgQueue");
         expected.put("countLostDeliveries", true);
@@ -62,11 +62,11 @@ class EndpointSettingsTest {
         expected.put("respectMsgPriorityEnabled", false);
         expected.put("overflowPolicy", "reject");
         expected.put("partitionCount", 0L);
-        expected.put("groupOrderEnabled", false);
+        expected.put("groupOrderEnabled", true);
         expected.put("lastValueKey", "");
         expected.put("selector", "");
         expected.put("maxMsgAge", 0L);
-        expected.put("redeliveryDelayOrderEnabled", false);
+        expected.put("redeliveryDelayOrderEnabled", true);
 
         assertThat(QUEUE.toMap()).containsExactlyEntriesOf(expected);
     }
@@ -104,15 +104,6 @@ class EndpointSettingsTest {
         assertThat(exact.with(Map.of("maxMsgSpoolUsage", 2)).maxSpoolBytes()).isEqualTo(2_000_000);
         assertThat(exact.with(EndpointAttributes.MAX_SPOOL_USAGE, 2L).maxSpoolBytes())
                 .isEqualTo(2_000_000);
-    }
-
-    @Test
-    void clientCreatedEndpointIsEnabledAndRespectsTtl() {
-        EndpointSettings settings = EndpointSettings.clientCreated(EndpointKind.QUEUE);
-
-        assertThat(settings.ingressEnabled()).isTrue();
-        assertThat(settings.egressEnabled()).isTrue();
-        assertThat(settings.respectTtlEnabled()).isTrue();
     }
 
     @Test

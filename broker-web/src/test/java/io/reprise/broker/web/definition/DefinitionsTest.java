@@ -40,7 +40,7 @@ class DefinitionsTest {
         assertThat(export.text())
                 .startsWith("{")
                 .endsWith("}\n")
-                .contains("\"definitionsVersion\": 1", "\"queueName\": \"q\"");
+                .contains("\"definitionsVersion\": 2", "\"queueName\": \"q\"");
         TestResponse again = server.as("admin")
                 .call("PUT", VPN, BodyPublishers.ofString(export.text()), "Content-Type", "application/json");
         // The VPN, the queue, the dead message queue, and the default ACL profile and client username

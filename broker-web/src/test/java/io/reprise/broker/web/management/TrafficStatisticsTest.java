@@ -137,7 +137,7 @@ class TrafficStatisticsTest {
     @ParameterizedTest
     @CsvSource({"'#DEAD_MSG_QUEUE', ToDmq, 2", "'', Discarded, 0", "closed, ToDmqFailed, 0"})
     void countsDeadLetteredMessagesByOutcome(String deadMsgQueue, String outcome, int moved) {
-        server.as("admin").json("PUT", "SEMP/v2/config/" + VPN + "/queues/closed", "{}");
+        server.as("admin").json("PUT", "SEMP/v2/config/" + VPN + "/queues/closed", "{'ingressEnabled':false}");
         server.queue().change(Map.of("deadMsgQueue", deadMsgQueue, "maxRedelivery", 1));
         send();
         receiveAnd(consumer(), "fail");

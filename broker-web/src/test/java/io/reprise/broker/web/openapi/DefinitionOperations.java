@@ -15,7 +15,7 @@ import java.util.Map;
 /** Describes the export and import of definitions, and the schemas of their requests and responses. */
 final class DefinitionOperations {
     private static final String JSON = "application/json";
-    private static final String EXAMPLE = "{'definitionsVersion':1,'msgVpns':[{'msgVpnName':'default'}]}";
+    private static final String EXAMPLE = "{'definitionsVersion':2,'msgVpns':[{'msgVpnName':'default'}]}";
     private static final String DOCUMENT = "The definitions, in the form accepted by PUT.";
 
     private DefinitionOperations() {}
@@ -79,7 +79,11 @@ final class DefinitionOperations {
         schemas.put(
                 "Definitions",
                 Fields.of("The configuration of one or more VPNs.")
-                        .number("definitionsVersion", "The format version: 1.", 1, 1)
+                        .number(
+                                "definitionsVersion",
+                                "The format version: 2, or 1 for a document of a release 1.x.",
+                                1,
+                                2)
                         .list("msgVpns", "MsgVpnDefinition", "The VPNs, sorted by name.")
                         .schema());
         schemas.put(

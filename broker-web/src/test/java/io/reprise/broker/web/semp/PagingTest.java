@@ -147,7 +147,7 @@ class PagingTest {
             """)
     void whereSupportsEveryComparisonOperator(String where, String names) {
         for (int i = 0; i <= 12; i++) {
-            create(name(i), Map.of("maxBindCount", i));
+            create(name(i), Map.of("maxBindCount", i, "egressEnabled", false));
         }
 
         TestResponse answer = server.as("monitor").get(QUEUES + "?count=100&where=" + encoded(where));

@@ -170,8 +170,7 @@ public final class EmbeddedBroker implements AutoCloseable {
     }
 
     /**
-     * Returns the queue of that name, creating it if it is missing: exclusive, with ingress and egress enabled and time
-     * to live respected.
+     * Returns the queue of that name, creating it if it is missing, with the defaults of a new queue.
      *
      * @throws BrokerException INVALID_PARAMETER if the name is invalid
      */

@@ -32,7 +32,7 @@ public final class Queues {
     }
 
     public void create(String queue, String topicFilter) {
-        read(config.request().post(json(Map.of("queueName", queue, "ingressEnabled", true, "egressEnabled", true))));
+        read(config.request().post(json(Map.of("queueName", queue))));
         WebTarget subscriptions = config.path(encode(queue)).path("subscriptions");
         read(subscriptions.request().post(json(Map.of("subscriptionTopic", topicFilter))));
     }

@@ -154,6 +154,7 @@ class DeliveryScalingTest extends EmbeddedFixture {
         double failed = bytesPerFailure(
                 "failed",
                 settings -> settings.with(EndpointAttributes.REDELIVERY_DELAY_ENABLED, true)
+                        .with(EndpointAttributes.REDELIVERY_DELAY_ORDER_ENABLED, false)
                         .with(EndpointAttributes.REDELIVERY_DELAY_MAX_INTERVAL, 3_600_000L)
                         .with(EndpointAttributes.REDELIVERY_DELAY_INITIAL_INTERVAL, 3_600_000L));
         double dead = bytesPerFailure("dead", settings -> settings.with(EndpointAttributes.MAX_REDELIVERY, 1L));

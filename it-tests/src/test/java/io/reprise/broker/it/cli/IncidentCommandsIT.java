@@ -277,12 +277,7 @@ class IncidentCommandsIT {
         assertThat(cli.run("queue subscribe q orders/+/# news").err())
                 .contains("Did you mean 'orders/*/>'?")
                 .hasLineCount(1);
-        assertThat(cli.run("publish --queue q a --ttl 1h").err()).contains("'q' ignores --ttl");
-        assertThat(cli.run("publish news b --ttl 1h").err()).contains("'q' ignores --ttl");
-        assertThat(cli.run("queue update q --set respectTtlEnabled=true --set defaultTtl=1h")
-                        .ok())
-                .contains("0 -> 3600000");
-        assertThat(cli.run("publish news c --ttl 1h").err()).isEmpty();
+        assertThat(cli.run("queue update q --set defaultTtl=1h").ok()).contains("0 -> 3600000");
     }
 
     @Test

@@ -50,7 +50,7 @@ class EndpointConfigurationIT extends ManagementSuite {
     void queueCanBeCreatedReadPatchedReplacedAndDeleted() {
         ApiResponse created = as("admin").json("POST", QUEUES, "{'queueName':'life','maxBindCount':7}");
         ApiResponse read = as("monitor").get(QUEUES + "/life");
-        ApiResponse changed = as("admin").json("PATCH", QUEUES + "/life", "{'ingressEnabled':true}");
+        ApiResponse changed = as("admin").json("PATCH", QUEUES + "/life", "{'ingressEnabled':false}");
         ApiResponse replaced = as("admin").json("PUT", QUEUES + "/life", "{'maxMsgSize':100}");
         ApiResponse deleted = as("admin").delete(QUEUES + "/life");
         ApiResponse gone = as("monitor").get(QUEUES + "/life");
@@ -59,11 +59,11 @@ class EndpointConfigurationIT extends ManagementSuite {
         assertThat(read.data()).isEqualTo(created.data());
         assertThat(read.header("ETag")).isEqualTo(created.header("ETag"));
         assertThat(changed.data().getInt("maxBindCount")).isEqualTo(7);
-        assertThat(changed.data().getBoolean("ingressEnabled")).isTrue();
+        assertThat(changed.data().getBoolean("ingressEnabled")).isFalse();
         assertThat(changed.header("ETag")).isNotEqualTo(created.header("ETag"));
         assertThat(replaced.data().getInt("maxMsgSize")).isEqualTo(100);
         assertThat(replaced.data().getInt("maxBindCount")).isEqualTo(1000);
-        assertThat(replaced.data().getBoolean("ingressEnabled")).isFalse();
+        assertThat(replaced.data().getBoolean("ingressEnabled")).isTrue();
         assertThat(deleted.status()).isEqualTo(200);
         assertThat(gone.sempError()).isEqualTo("400 6 NOT_FOUND");
     }
@@ -78,7 +78,11 @@ class EndpointConfigurationIT extends ManagementSuite {
                 as("admin").json("POST", endpoints + "/a%2Fb/subscriptions", "{'subscriptionTopic':'te/one'}");
         as("client").post("rest/v1/default/TOPIC/te/one", "x");
         ApiResponse refused = as("client").post("rest/v1/default/QUEUE/a%2Fb", "x");
-        as("admin").json("PATCH", endpoints + "/a%2Fb", "{'ingressEnabled':true}");
+        as("admin")
+                .json(
+                        "PATCH",
+                        endpoints + "/a%2Fb",
+                        "{'ingressEnabled':false,'rejectMsgToSenderOnDiscardBehavior':'never'}");
         as("client").post("rest/v1/default/TOPIC/te/one", "x");
         ApiResponse statistics = as("monitor").get("SEMP/v2/monitor/msgVpns/default/topicEndpoints/a%2Fb");
         ApiResponse deleted = as("admin").delete(endpoints + "/a%2Fb");

@@ -139,21 +139,17 @@ class HttpPublishIT extends ManagementSuite {
     }
 
     @Test
-    void missingQueueRejectsAndDisabledQueueFollowsItsDiscardBehavior() {
-        as("admin").json("PUT", QUEUES + "/silent", "{}");
-        as("admin").json("PUT", QUEUES + "/closed", "{'rejectMsgToSenderOnDiscardBehavior':'always'}");
+    void missingAndDisabledQueuesReject() {
+        as("admin").json("PUT", QUEUES + "/closed", "{'ingressEnabled':false}");
 
         ApiResponse missing = as("client").post("rest/v1/default/QUEUE/no%2Fsuch", "x");
         ApiResponse closed = as("client").post("rest/v1/default/QUEUE/closed", "x");
-        ApiResponse silent = as("client").post("rest/v1/default/QUEUE/silent", "x");
 
         assertThat(missing.problem()).isEqualTo("404 no-such-queue");
         assertThat(missing.json().getString("detail")).contains("no/such");
         assertThat(missing.header("Content-Type")).isEqualTo("application/problem+json");
         assertThat(closed.problem()).isEqualTo("409 ingress-disabled");
-        assertThat(silent.status()).isEqualTo(200);
         assertThat(depth("closed")).isZero();
-        assertThat(depth("silent")).isZero();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.reprise.broker.cli.connection;
 
+import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.cli.terminal.SuggestedCommand;
@@ -96,6 +97,24 @@ public final class Session implements AutoCloseable {
 
     public Optional<String> namedVpn() {
         return connection().vpn();
+    }
+
+    /** Returns the VPN that the user has named, or else all that the user may monitor. Never empty. */
+    public List<String> visibleVpns() {
+        List<String> visible = namedVpn().isPresent() ? List.of() : listVpns();
+        return visible.isEmpty() ? List.of(vpn()) : visible;
+    }
+
+    /** Empty if the broker cannot list them. */
+    private List<String> listVpns() {
+        try {
+            return semp().listGlobal("/about/user/msgVpns").stream()
+                    .map(vpn -> Fields.text(vpn, "msgVpnName"))
+                    .toList();
+        } catch (CommandFailure failure) {
+            terminal().note("The other VPNs cannot be listed: " + failure.getMessage());
+            return List.of();
+        }
     }
 
     public Semp semp() {

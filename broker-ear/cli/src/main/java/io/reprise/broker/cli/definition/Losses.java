@@ -4,6 +4,7 @@ import io.reprise.broker.cli.connection.Session;
 import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
+import io.reprise.broker.model.definition.Definitions;
 import jakarta.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +40,7 @@ public final class Losses {
     public static List<String> plan(Session session, Map<String, Object> members, boolean creates) {
         Map<String, Object> vpn = new HashMap<>(members);
         vpn.put("msgVpnName", session.vpn());
-        Map<String, Object> document = Map.of("definitionsVersion", 1, "msgVpns", List.of(vpn));
+        Map<String, Object> document = Map.of("definitionsVersion", Definitions.VERSION, "msgVpns", List.of(vpn));
         JsonObject envelope;
         try {
             envelope = session.http()

@@ -2,6 +2,7 @@ package io.reprise.broker.cli.endpoint;
 
 import io.reprise.broker.cli.argument.Count;
 import io.reprise.broker.cli.argument.Durations;
+import io.reprise.broker.cli.connection.Semp;
 import io.reprise.broker.cli.connection.Session;
 import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "defaults",
-        description = "Show or set how the VPN's new queues and subscriptions retry failed messages.")
+        description = "Show or set how new endpoints retry failed messages, or give old ones the present defaults.")
 public record DefaultsCommands(Session session) {
 
     @Command(description = "Show the retry defaults.")
@@ -82,6 +83,22 @@ public record DefaultsCommands(Session session) {
     @Command(description = "Remove the retry defaults. Existing endpoints keep their settings.")
     void clear() {
         print(store(RetryDefaults.NONE));
+    }
+
+    @Command(
+            description =
+                    "Give the endpoints from a release 1.x the present defaults, in every VPN unless one is named. Values that somebody has set stay.")
+    void upgrade(@Option(names = "--dry-run", description = "Only list the changes.") boolean dryRun) {
+        List<FormerDefaults> outdated = session.visibleVpns().stream()
+                .flatMap(vpn -> FormerDefaults.find(new Semp(session.http(), vpn)).stream())
+                .toList();
+        for (FormerDefaults each : outdated) {
+            if (!dryRun) {
+                each.replace();
+            }
+            session.print(each.toJson(), (dryRun ? "Would change " : "Changed ") + each.describe());
+        }
+        session.terminal().note("Endpoints " + (dryRun ? "to change: " : "changed: ") + outdated.size() + ".");
     }
 
     private RetryDefaults current() {

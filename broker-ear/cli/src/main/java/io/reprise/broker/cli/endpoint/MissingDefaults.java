@@ -2,6 +2,7 @@ package io.reprise.broker.cli.endpoint;
 
 import io.reprise.broker.cli.connection.Semp;
 import io.reprise.broker.cli.terminal.Fields;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.RetryDefaults;
 import jakarta.json.JsonObject;
@@ -44,7 +45,7 @@ public record MissingDefaults(Endpoint endpoint, long limit, Map<String, Object>
             if (name.equals(LIMIT)) {
                 limit = Long.parseLong(value);
             }
-            if (!isBuiltIn(Fields.text(setting, "settingSource"), value)
+            if (!isBuiltIn(name, Fields.text(setting, "settingSource"), value)
                     || value.equals(String.valueOf(attributes.get(name)))) {
                 attributes.remove(name);
             }
@@ -55,10 +56,12 @@ public record MissingDefaults(Endpoint endpoint, long limit, Map<String, Object>
         return new MissingDefaults(endpoint, limit, attributes);
     }
 
-    private static boolean isBuiltIn(String source, String value) {
+    private static boolean isBuiltIn(String name, String source, String value) {
         return switch (source) {
             case "default", "declaration" -> true;
-            case "creation" -> value.equals(Integer.toString(EndpointSettings.STANDARD_DELIVERIES));
+            case "creation" ->
+                value.equals(Integer.toString(EndpointSettings.STANDARD_DELIVERIES))
+                        || EndpointSettings.formerDefaults(EndpointKind.QUEUE).containsKey(name);
             default -> false;
         };
     }

@@ -9,7 +9,6 @@ import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.cli.terminal.Table;
 import jakarta.json.JsonObject;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -107,7 +106,7 @@ public record QueueCommands(Session session) {
                 .append(session.semp().list("/runningDeliveries", where, Long.MAX_VALUE), session.terminal());
     }
 
-    @Command(description = "Create a queue that accepts and delivers messages.")
+    @Command(description = "Create a queue.")
     void create(
             @Parameters(paramLabel = "QUEUE") String name,
             @Option(
@@ -116,9 +115,8 @@ public record QueueCommands(Session session) {
                             description = "A queue attribute, such as maxRedelivery=5 or permission=consume.")
                     @Nullable
                     Map<String, String> settings) {
-        Map<String, Object> attributes = new HashMap<>(Map.of("ingressEnabled", true, "egressEnabled", true));
-        attributes.putAll(
-                new EndpointUpdate(Endpoint.queue(name), settings == null ? Map.of() : settings).attributes());
+        Map<String, Object> attributes =
+                new EndpointUpdate(Endpoint.queue(name), settings == null ? Map.of() : settings).attributes();
         Losses.review(session, "queues", attributes, true);
         session.print(session.semp().create("/queues", attributes), "Created queue " + name + ".");
     }

@@ -117,9 +117,6 @@ public final class PublishCommand implements Runnable {
         if (!toQueue && !retain && published > 0) {
             new QueueHint(session).offer(destination);
         }
-        if (timeToLive != null && !timeToLive.isZero() && published > 0) {
-            new IgnoredTtl(session).warn(target());
-        }
     }
 
     private void validate() {

@@ -55,7 +55,7 @@ record RoundTrip(BrokerHttp http, String vpn) {
 
     private void useQueue(Semp semp) {
         String queue = "reprise-install-check-" + UUID.randomUUID();
-        semp.create("/queues", Map.of("queueName", queue, "ingressEnabled", true, "egressEnabled", true));
+        semp.create("/queues", Map.of("queueName", queue));
         try {
             sendAndReceive("/rest/v1/" + BrokerHttp.encode(semp.vpn()) + "/QUEUE/" + queue, queue);
         } finally {

@@ -41,7 +41,7 @@ public record StatusCommand(Session session) implements Callable<Integer> {
             fields.putAll(Fields.child(session.http().get("/SEMP/v2/monitor/about"), "data"));
             fields.put("nodes", NodeVersions.read(session).nodes());
             fields.put("alarms", alarms());
-            List<String> names = VpnStatuses.names(session);
+            List<String> names = session.visibleVpns();
             String selected = names.contains(session.vpn()) ? session.vpn() : names.get(0);
             ready &= !isDown(health, COMMITTER + selected);
             List<JsonObject> vpns = new ArrayList<>();

@@ -1,7 +1,6 @@
 package io.reprise.broker.cli.status;
 
 import io.reprise.broker.cli.connection.Semp;
-import io.reprise.broker.cli.connection.Session;
 import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.cli.terminal.Table;
@@ -13,24 +12,6 @@ import java.util.Map;
 /** The part of {@code reprise status} that differs by VPN. An entry has {@code msgVpnName}, {@code advice} and the fields of {@link #read}. */
 record VpnStatuses(List<JsonObject> entries) {
     private static final int MAX_ENDPOINTS = 100;
-
-    /** Returns the VPN that the user has named, or else all that the user may monitor. Never empty. */
-    static List<String> names(Session session) {
-        List<String> visible = session.namedVpn().isPresent() ? List.of() : visible(session);
-        return visible.isEmpty() ? List.of(session.vpn()) : visible;
-    }
-
-    /** Empty if the broker cannot list them. */
-    private static List<String> visible(Session session) {
-        try {
-            return session.semp().listGlobal("/about/user/msgVpns").stream()
-                    .map(vpn -> Fields.text(vpn, "msgVpnName"))
-                    .toList();
-        } catch (CommandFailure failure) {
-            session.terminal().note("The other VPNs cannot be listed: " + failure.getMessage());
-            return List.of();
-        }
-    }
 
     /**
      * Adds {@code vpn}, {@code queues} and {@code topicEndpoints} to an entry.

@@ -12,6 +12,7 @@ import static io.reprise.broker.model.endpoint.EndpointAttributes.REDELIVERY_DEL
 import static io.reprise.broker.model.endpoint.EndpointAttributes.REDELIVERY_DELAY_INITIAL_INTERVAL;
 import static io.reprise.broker.model.endpoint.EndpointAttributes.REDELIVERY_DELAY_MAX_INTERVAL;
 import static io.reprise.broker.model.endpoint.EndpointAttributes.REDELIVERY_DELAY_MULTIPLIER;
+import static io.reprise.broker.model.endpoint.EndpointAttributes.REDELIVERY_DELAY_ORDER_ENABLED;
 import static io.reprise.broker.model.endpoint.EndpointAttributes.REJECT_MSG_TO_SENDER;
 import static io.reprise.broker.model.endpoint.EndpointAttributes.RESPECT_TTL_ENABLED;
 import static io.reprise.broker.model.endpoint.EndpointAttributes.SELECTOR;
@@ -163,6 +164,8 @@ final class EndpointMapping {
         }
         long percent = Math.round(Double.parseDouble(multiplier.text()) * 100);
         set(REDELIVERY_DELAY_ENABLED, true, delay.element());
+        // Artemis goes on with the later messages.
+        set(REDELIVERY_DELAY_ORDER_ENABLED, false, delay.element());
         setWithin(REDELIVERY_DELAY_INITIAL_INTERVAL, firstMillis, delay);
         setWithin(REDELIVERY_DELAY_MULTIPLIER, percent, multiplier.isSet() ? multiplier : delay);
         Value limit = maximum.isSet() ? maximum : delay;

@@ -82,6 +82,7 @@ class ConfigurationMappingTest {
         "max-delivery-attempts=-1, maxRedelivery, 0,",
         "max-delivery-attempts=1000, maxRedelivery, 256, max-delivery-attempts=1000",
         "redelivery-delay=1500, redeliveryDelayMultiplier, 100,",
+        "redelivery-delay=1500, redeliveryDelayOrderEnabled, false,",
         "redelivery-delay=1500 redelivery-multiplier=1.5, redeliveryDelayMaxInterval, 15000,",
         "redelivery-delay=1500 max-redelivery-delay=500, redeliveryDelayInitialInterval, 500,",
         "redelivery-delay=3600000, redeliveryDelayMaxInterval, 10800000,",

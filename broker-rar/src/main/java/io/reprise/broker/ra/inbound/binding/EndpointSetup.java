@@ -80,7 +80,8 @@ final class EndpointSetup {
                 wanted.prefetch(),
                 settings.redelivery(maxRedelivery > 0),
                 destination.subscriptions());
-        ConsumerFlow flow = broker.redelivery().bindFlow(caller, request);
+        ConsumerFlow flow = broker.redelivery()
+                .bindFlow(caller, settings.delivery().maxSession() == 1 ? request.asSerialBean() : request);
         if (!queue) {
             new SubscriberNotes(broker, caller.vpnName())
                     .note(flow, name, destination.topic(), wanted.selector(), wanted.text());

@@ -34,11 +34,26 @@ class ConfigEndpointsTest {
         assertThat(answer.data().getString("msgVpnName")).isEqualTo("default");
         assertThat(answer.data().getInt("maxBindCount")).isEqualTo(7);
         assertThat(answer.data().getInt("maxMsgSpoolUsage")).isEqualTo(5000);
-        assertThat(answer.data().getBoolean("ingressEnabled")).isFalse();
+        assertThat(answer.data().getBoolean("ingressEnabled")).isTrue();
         EndpointView created =
                 server.vpn().endpoint(EndpointKind.QUEUE, "orders").orElseThrow();
         assertThat(created.settings().maxBindCount()).isEqualTo(7);
         assertThat(answer.etag()).isEqualTo("\"" + created.version() + "\"");
+    }
+
+    @Test
+    void aQueueThatIsCreatedWithOnlyItsNameStoresWhatIsSentToIt() {
+        server.as("admin").json("POST", QUEUES, "{'queueName':'orders'}");
+
+        for (int i = 0; i < 20; i++) {
+            assertThat(server.as("client")
+                            .post("rest/v1/default/QUEUE/orders", "x")
+                            .status())
+                    .isEqualTo(200);
+        }
+
+        assertThat(server.vpn().endpointStatistics(EndpointKind.QUEUE, "orders").spooledMsgCount())
+                .isEqualTo(20);
     }
 
     @ParameterizedTest

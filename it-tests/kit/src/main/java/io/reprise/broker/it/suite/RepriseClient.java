@@ -132,12 +132,10 @@ public final class RepriseClient {
         configure("PATCH", "", attributes);
     }
 
-    /** Creates a queue with ingress and egress enabled. Additional attributes use their SEMP names. */
+    /** Creates a queue. The attributes use their SEMP names. */
     public void createQueue(String queue, Map<String, Object> attributes) {
         ModelNode body = new ModelNode();
         body.get("queueName").set(queue);
-        body.get("ingressEnabled").set(true);
-        body.get("egressEnabled").set(true);
         attributes.forEach((name, value) -> body.get(name).set(modelValue(value)));
         call("POST", "SEMP/v2/config/msgVpns/" + vpn + "/queues", body);
     }
