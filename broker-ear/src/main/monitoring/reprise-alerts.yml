@@ -227,8 +227,8 @@ groups:
         for: 1m
         labels: {alarm: messages-held, severity: warning}
         annotations:
-          summary: 'VPN {{ $labels.vpn }} has the alarm messages-held. Messages are held because they are corrupt, or their dead message queue is missing, disabled or full. Expired messages are also held while the server has no heap for more dead letters. So are dead letters that a bean has rejected.'
-          description: 'Run `reprise status` for the detail. Check `heldReason` on the messages in state `held`. Create, enable or drain the dead message queue, and they move automatically. If the heap is the reason, follow `heap-filling`. Retry or delete a rejected dead letter. Corrupt messages can only be deleted.'
+          summary: 'VPN {{ $labels.vpn }} has the alarm messages-held. Messages are held because they are corrupt, or their dead message queue is missing, disabled or full. Expired messages are also held while the server has no heap for more dead letters. So are dead letters that keep failing or are rejected.'
+          description: 'Run `reprise status` for the detail. Check `heldReason` on the messages in state `held`. Create, enable or drain the dead message queue, and they move automatically. If the heap is the reason, follow `heap-filling`. Retry or delete a held dead letter. Corrupt messages can only be deleted.'
           manual: docs/reference/events.md#alarms
       - alert: RepriseAlarm
         expr: max by (job, vpn) (reprise_alarms{alarm="dead-message-queue-filling"}) > 0
@@ -555,8 +555,8 @@ groups:
         for: 1m
         labels: {alarm: messages-discarded, severity: warning}
         annotations:
-          summary: 'VPN {{ $labels.vpn }} has the alarm messages-discarded. An endpoint did not take a confirmed message, because of its size or a quota. The publisher was not told.'
-          description: 'Run `reprise status` for the detail. Raise the setting that the detail names, or consume faster. If a replay log has recorded the messages, replay them. Once there is room, the alarm clears within five minutes.'
+          summary: 'VPN {{ $labels.vpn }} has the alarm messages-discarded. An endpoint with `rejectMsgToSenderOnDiscardBehavior=never` did not take a confirmed message, because of its size or a quota. The publisher was not told.'
+          description: 'Run `reprise status` for the detail. Raise the setting that the detail names, or consume faster. To fail such sends instead, set `always`. If a replay log has recorded the messages, replay them. Once there is room, the alarm clears within five minutes.'
           manual: docs/reference/events.md#alarms
       - alert: RepriseAlarm
         expr: max by (job, vpn) (reprise_alarms{alarm="aliases-unrestricted"}) > 0
@@ -654,10 +654,18 @@ groups:
           summary: 'VPN {{ $labels.vpn }} has the alarm heap-filling. Backlogs, keys and subjects take more than 80 % of the heap that `reprise.engine.backlogMemory` allows. At 100 %, sends to the large holders are refused.'
           description: 'Run `reprise status` for the detail. Make room as the detail says, or restart the server with the heap that the detail gives.'
           manual: docs/reference/events.md#alarms
+      - alert: RepriseAlarm
+        expr: max by (job, vpn) (reprise_alarms{alarm="mqtt-session-ended"}) > 0
+        for: 1m
+        labels: {alarm: mqtt-session-ended, severity: warning}
+        annotations:
+          summary: 'VPN {{ $labels.vpn }} has the alarm mqtt-session-ended. The broker ended an MQTT session and deleted its waiting messages, because its queue could not take a message. The client finds no session when it returns.'
+          description: 'Run `reprise status` for the detail. Find out why the client does not consume. If it needs more room, raise `reprise.wire.mqtt.sessionQueueSize`. The alarm clears after 24 hours or at a restart, and a node shows the latest 100.'
+          manual: docs/reference/events.md#alarms
       # The alarms of later releases.
       - alert: RepriseAlarm
         expr: >-
-          max by (job, vpn, alarm) (reprise_alarms{alarm!~"messages-held|dead-message-queue-filling|endpoint-filling|vpn-spool-filling|replay-log-filling|activation-paused|activation-unbound|rest-consumer-down|database-away|database-history-grows|vpn-not-served|vpn-stands-by|clock-refused|committer-stalled|checkpoint-lags|storage-not-reclaimed|message-history-incomplete|slot-locked|shared-datasource-unusable|shared-datasource-unvalidated|branch-undecided|activation-invalid|setting-not-honoured|destination-split|redelivery-unbounded|database-unsafe|database-rolled-back|owner-unreachable|commits-lost|branch-orphaned|commit-outcome-unknown|listener-down|consumers-lost|replay-stalled|upgrade-unfinished|restore-point-at-risk|message-skipped|messages-left-behind|consumer-at-limit|replay-log-too-small|delay-too-long|delivery-threads-exhausted|server-hook-failed|messages-discarded|aliases-unrestricted|commit-unfinished|heuristic-transaction|jts-unsupported|recovery-failed|snapshots-filling|application-stopped|replay-falling-behind|destination-shortened|index-damaged|task-failing|heap-filling"}) > 0
+          max by (job, vpn, alarm) (reprise_alarms{alarm!~"messages-held|dead-message-queue-filling|endpoint-filling|vpn-spool-filling|replay-log-filling|activation-paused|activation-unbound|rest-consumer-down|database-away|database-history-grows|vpn-not-served|vpn-stands-by|clock-refused|committer-stalled|checkpoint-lags|storage-not-reclaimed|message-history-incomplete|slot-locked|shared-datasource-unusable|shared-datasource-unvalidated|branch-undecided|activation-invalid|setting-not-honoured|destination-split|redelivery-unbounded|database-unsafe|database-rolled-back|owner-unreachable|commits-lost|branch-orphaned|commit-outcome-unknown|listener-down|consumers-lost|replay-stalled|upgrade-unfinished|restore-point-at-risk|message-skipped|messages-left-behind|consumer-at-limit|replay-log-too-small|delay-too-long|delivery-threads-exhausted|server-hook-failed|messages-discarded|aliases-unrestricted|commit-unfinished|heuristic-transaction|jts-unsupported|recovery-failed|snapshots-filling|application-stopped|replay-falling-behind|destination-shortened|index-damaged|task-failing|heap-filling|mqtt-session-ended"}) > 0
           and on (job, vpn) reprise_alarms_by_severity{severity=~"warning|critical"} > 0
         for: 1m
         labels: {severity: warning}

@@ -38,7 +38,7 @@ public final class DeadMessageQueues {
     }
 
     static void requireDeletable(EndpointConfig endpoint) {
-        if (endpoint.kind() == EndpointKind.QUEUE && endpoint.name().equals(DEFAULT)) {
+        if (endpoint.isDefaultDeadMessageQueue()) {
             throw new BrokerException(
                     ErrorCode.NOT_ALLOWED, endpoint.label() + " is the VPN's dead message queue and can't be deleted");
         }

@@ -35,6 +35,25 @@ public final class AdmissionCheck {
         public Rejection silent() {
             return new Rejection(code, false, text, keepsRoom);
         }
+
+        /** Adds the remedy for a sender that did not choose the endpoint, and may not know it. A lack of shared room has its own. */
+        public Rejection bySubscriber(EndpointConfig endpoint) {
+            return code == ErrorCode.VPN_QUOTA_EXCEEDED
+                    ? this
+                    : new Rejection(code, toSender, text + "; " + remedyFor(endpoint), keepsRoom);
+        }
+
+        /** The settings of a temporary endpoint cannot be changed. */
+        private String remedyFor(EndpointConfig endpoint) {
+            if (endpoint.isTemporary()) {
+                return "let its consumers catch up, or close them, which deletes it";
+            }
+            String remedy = code == ErrorCode.QUEUE_QUOTA_EXCEEDED
+                    ? "consume or delete its messages, or raise " + quotaSetting(endpoint.settings())
+                    : "change that setting";
+            return remedy + "; to let it miss messages instead, set " + EndpointAttributes.REJECT_MSG_TO_SENDER
+                    + "=never";
+        }
     }
 
     /**

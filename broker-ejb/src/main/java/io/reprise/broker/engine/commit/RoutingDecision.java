@@ -6,6 +6,7 @@ import io.reprise.broker.engine.log.HistoryNote;
 import io.reprise.broker.engine.log.MessageKeys;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
+import io.reprise.broker.model.session.SessionChange;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,9 @@ public sealed interface RoutingDecision {
 
     /** The replay log has no space for the message's work unit, which must wait. */
     record ReplayLogFull(Verdict verdict, long unitBytes) implements RoutingDecision {}
+
+    /** MQTT sessions cannot take the work unit's messages. The unit must wait until these records of their end are stored. */
+    record SessionsEnd(List<SessionChange> records) implements RoutingDecision {}
 
     /** The message is rejected, and so is its whole work unit. */
     record Refused(Rejected outcome) implements RoutingDecision {}

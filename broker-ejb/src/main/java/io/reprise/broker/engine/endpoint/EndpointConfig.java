@@ -79,6 +79,10 @@ public record EndpointConfig(
         return EndpointName.isTemporary(name);
     }
 
+    public boolean isDefaultDeadMessageQueue() {
+        return kind == EndpointKind.QUEUE && name.equals(EndpointName.DEAD_MESSAGE_QUEUE.text());
+    }
+
     /** Returns whether it is one of the {@link StagingQueues}. */
     public boolean isStagingQueue() {
         return kind == EndpointKind.QUEUE && name.startsWith(EndpointKey.STAGING_PREFIX);

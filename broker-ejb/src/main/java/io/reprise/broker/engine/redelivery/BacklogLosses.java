@@ -88,7 +88,8 @@ public final class BacklogLosses {
         if (next.respectTtlEnabled() && (releasesHeld || !old.respectTtlEnabled())) {
             counts.put(DeathReason.TTL, 0L);
         }
-        if (releasesHeld || deliveryLimit(next) < deliveryLimit(old) || (changesWayOut && hasExhausted())) {
+        if (!DeadLetters.hasNowhereToGo(after, DeathReason.REDELIVERY)
+                && (releasesHeld || deliveryLimit(next) < deliveryLimit(old) || (changesWayOut && hasExhausted()))) {
             counts.put(DeathReason.REDELIVERY, 0L);
         }
     }

@@ -12,7 +12,6 @@ import io.reprise.broker.engine.object.ObjectDirectory;
 import io.reprise.broker.engine.state.EndpointSummary;
 import io.reprise.broker.engine.state.Holdings;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.EndpointCondition;
 import io.reprise.broker.model.management.EndpointHealth;
@@ -337,14 +336,12 @@ public final class ConditionCheck {
 
     private String whyHeld() {
         return isDeadMessageQueue() && settings.deadMsgQueue().isEmpty()
-                ? "corrupt, or rejected by a bean"
+                ? "corrupt, rejected by a bean, or at the delivery limit"
                 : "corrupt, or refused by the dead message queue";
     }
 
     private boolean isDeadMessageQueue() {
-        return endpoint.receivesDeadLetters()
-                || (settings.kind() == EndpointKind.QUEUE
-                        && endpoint.config().name().equals(EndpointName.DEAD_MESSAGE_QUEUE.text()));
+        return endpoint.receivesDeadLetters() || endpoint.config().isDefaultDeadMessageQueue();
     }
 
     private Optional<EndpointHealth> discarding() {

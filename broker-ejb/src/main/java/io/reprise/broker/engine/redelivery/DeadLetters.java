@@ -55,9 +55,8 @@ final class DeadLetters {
     }
 
     /**
-     * Moves a message to its endpoint's dead message queue or expiry queue. The message is deleted instead if the endpoint names no
-     * such queue. It is also deleted if it is not DMQ-eligible, and the endpoint respects that flag or the queue does
-     * not exist.
+     * Moves a message to its endpoint's dead message queue or expiry queue. The message is deleted instead only if the endpoint asks for that:
+     * it names no such queue, or it respects the flag of a message that is not DMQ-eligible.
      *
      * @return false if the message could be neither moved nor deleted; it then stays on its endpoint
      */
@@ -69,7 +68,7 @@ final class DeadLetters {
         }
         EndpointConfig target = targetOf(source, reason);
         // An expired copy for an MQTT subscriber is deleted [MQTT-3.3.2-5].
-        if (shouldDelete(source, reason, target, slot.dmqEligible())
+        if (shouldDelete(source, reason, slot.dmqEligible())
                 || (isExpiry(reason) && EndpointName.isMqtt(source.name()))) {
             if (!allowsDeletion(reason)) {
                 return false;
@@ -202,10 +201,10 @@ final class DeadLetters {
     /** Estimates what {@link #deadLetter} would accept. Safe to call from any thread. */
     DeadLetterCapacity estimateCapacity(EndpointConfig source, DeathReason reason) {
         EndpointConfig target = targetOf(source, reason);
-        if (shouldDelete(source, reason, target, true)) {
+        if (shouldDelete(source, reason, true)) {
             return new DeadLetterCapacity(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, true);
         }
-        boolean deletesIneligible = shouldDelete(source, reason, target, false);
+        boolean deletesIneligible = shouldDelete(source, reason, false);
         return target == null || target.id() == source.id()
                 ? new DeadLetterCapacity(-1, 0, 0, deletesIneligible)
                 : new DeadLetterCapacity(
@@ -286,11 +285,22 @@ final class DeadLetters {
                 && !(settings.defaultTtl().isZero() && settings.maxTtl().isZero());
     }
 
-    private static boolean shouldDelete(
-            EndpointConfig source, DeathReason reason, @Nullable EndpointConfig target, boolean eligible) {
-        EndpointSettings settings = source.settings();
-        return targetName(source, reason).isEmpty()
-                || !eligible && (settings.respectDmqEligibleEnabled() || target == null);
+    private static boolean shouldDelete(EndpointConfig source, DeathReason reason, boolean eligible) {
+        return (targetName(source, reason).isEmpty() && !hasNowhereToGo(source, reason))
+                || (!eligible && source.settings().respectDmqEligibleEnabled());
+    }
+
+    /**
+     * Returns whether a message that a consumer cannot process is held, although its endpoint names no dead message queue. The VPN's own dead
+     * message queue names none because it ends the chain, and not because anybody asked for a deletion.
+     */
+    static boolean hasNowhereToGo(EndpointConfig source, DeathReason reason) {
+        return switch (reason) {
+            case REDELIVERY, CONSUMER_LOST, REJECTED ->
+                source.isDefaultDeadMessageQueue()
+                        && source.settings().deadMsgQueue().isEmpty();
+            case TTL, OVERFLOW, ADMIN -> false;
+        };
     }
 
     /** Admits a message to the endpoint on which it first failed. Returns null, or the reason for the refusal. */

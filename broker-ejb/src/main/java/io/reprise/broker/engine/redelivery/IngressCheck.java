@@ -137,7 +137,7 @@ public record IngressCheck(VpnCore core, EndpointDispatch endpoint, EndpointSumm
     }
 
     private Optional<String> lackOfRoom(Refusals.Moment last) {
-        return Optional.ofNullable(core.room().checkPublish(endpoint.config(), last.messageBytes()));
+        return Optional.ofNullable(core.room().check(endpoint.config().id(), last.messageBytes(), 0, 0));
     }
 
     private long ageMillis(Refusals.Moment last) {

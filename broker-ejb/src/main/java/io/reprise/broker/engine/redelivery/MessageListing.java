@@ -168,7 +168,7 @@ record MessageListing(
         boolean expired =
                 expirationMillis != 0 && expirationMillis <= core.clock().millis();
         if (!expired && RejectedDeadLetters.keeps(endpoint, slot)) {
-            return "a bean has rejected it, and it stays until it is retried or deleted";
+            return "a bean has rejected it or it has reached the delivery limit, and it stays until it is retried or deleted";
         }
         return "dead, and "
                 + core.room()

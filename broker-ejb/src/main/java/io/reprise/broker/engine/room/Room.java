@@ -4,7 +4,6 @@ import io.reprise.broker.engine.configuration.EngineKeys;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.endpoint.RejectToSender;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
 import java.util.Optional;
@@ -23,18 +22,12 @@ import org.jspecify.annotations.Nullable;
  *   <li>A transaction that adds little or nothing overall may add to a large endpoint. That endpoint could then grow for ever through a small one, so beyond
  *       the margin the small one is refused too.
  * </ul>
- *
- * <p>A refusal loses nothing, but an endpoint that is skipped misses a confirmed message. Such an endpoint is therefore <em>spared</em> for longer,
- * unless it is itself a large part of what fills the room.
  */
 public record Room(VpnUsage usage, EndpointDirectory directory, LongFunction<ConsumerProgress> progress) {
     /** Expiry stops early, so that it does not cause refusals by itself. */
     private static final int EXPIRY_END_PERCENT = 90;
 
     private static final int MARGIN_END_PERCENT = 120;
-
-    /** A spared endpoint may take this part of the heap's limit, and all of them may exceed the limit by as much. */
-    private static final int SPARED_HEAP_PERCENT = 10;
 
     /** A message can take more heap than the one that it replaces. The default limit leaves as much again unclaimed. */
     private static final int PASSING_ON_END_PERCENT = 200;
@@ -71,14 +64,6 @@ public record Room(VpnUsage usage, EndpointDirectory directory, LongFunction<Con
     public @Nullable String check(long endpointId, long sizeBytes, long addedToEndpoint, long addedToVpn) {
         String refusal = checkReserve(endpointId, sizeBytes, addedToEndpoint, addedToVpn);
         return refusal == null ? checkHeap(endpointId) : refusal;
-    }
-
-    /** Like {@link #check}, for a persistent message that is published alone. */
-    public @Nullable String checkPublish(EndpointConfig endpoint, long sizeBytes) {
-        return endpoint.settings().rejectMsgToSender() == RejectToSender.NEVER
-                        && sparesInReserve(endpoint.id(), sizeBytes, 0, 0)
-                ? checkHeap(endpoint.id())
-                : check(endpoint.id(), sizeBytes, 0, 0);
     }
 
     /**
@@ -142,18 +127,11 @@ public record Room(VpnUsage usage, EndpointDirectory directory, LongFunction<Con
         return null;
     }
 
-    /** Returns whether an endpoint takes a message instead of being skipped, although {@link #checkReserve} refuses it with these parameters. */
-    public boolean sparesInReserve(long endpointId, long sizeBytes, long addedToEndpoint, long addedToVpn) {
-        return usage.of(endpointId).sizeBytes() + addedToEndpoint + sizeBytes
-                        <= vpnReserve().reservedBytes()
-                && leavesLastTenth(addedToVpn + sizeBytes);
-    }
-
-    /** Returns whether an endpoint takes a message instead of being skipped, although {@link #checkHeap} refuses it. */
-    public boolean sparesOnHeap(long endpointId) {
-        BacklogMemory memory = usage.memory();
-        return usage.heapBytes(usage.of(endpointId)) * 100 < memory.limitBytes() * SPARED_HEAP_PERCENT
-                && !memory.isFullerThan(100 + SPARED_HEAP_PERCENT);
+    /** Returns whether an endpoint is the largest holder of the VPN's quota, or of the heap if that is full. */
+    public boolean takesTheMost(long endpointId) {
+        return (usage.memory().isFull() ? usage.recentlyLargestOnHeap() : usage.largestInQuota())
+                .filter(holder -> holder.id() == endpointId)
+                .isPresent();
     }
 
     /** Returns whether the last tenth of the VPN's reserve stays free if the entry being built adds this much to all endpoints. */

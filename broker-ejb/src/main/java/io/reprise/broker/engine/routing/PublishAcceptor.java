@@ -18,6 +18,7 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.BodyLocation;
+import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.HistoryNote;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
@@ -59,7 +60,7 @@ final class PublishAcceptor {
     /**
      * The result of planning an operation.
      *
-     * @param isDecided false if the operation must wait until the commit being built (draft) is stored; nothing was changed
+     * @param isDecided false if the operation must wait until the commit being built (draft) is stored
      * @param accepted the decision for each message; null if nothing is stored now, because the operation was rejected, made to
      *     wait for replay log space, or deferred
      */
@@ -93,6 +94,13 @@ final class PublishAcceptor {
         List<RoutingDecision> planned = planner.plan(work.publisher(), messages, acks, work.transacted(), draft);
         if (planned.size() == 1 && planned.get(0) instanceof RoutingDecision.ReplayLogFull noRoom) {
             return handleFullLog(noRoom, operation, messages);
+        }
+        if (planned.size() == 1 && planned.get(0) instanceof RoutingDecision.SessionsEnd ending) {
+            // They get an entry of their own, because a shared transaction can commit before the draft is stored.
+            if (draft.isEmpty()) {
+                ending.records().forEach(change -> draft.addEffect(new Effect.SessionChanged(change)));
+            }
+            return Plan.DEFERRED;
         }
         return rejectIfInvalid(planned, operation, draft) ? Plan.HANDLED : new Plan(true, planned);
     }

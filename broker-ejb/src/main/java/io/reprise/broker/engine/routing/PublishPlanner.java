@@ -36,6 +36,8 @@ import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.PublisherStamp;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
+import io.reprise.broker.model.session.EndedQueue;
+import io.reprise.broker.model.session.SessionChange;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,6 +54,9 @@ import org.jspecify.annotations.Nullable;
 final class PublishPlanner {
     private static final int MAX_NOTED_SKIPS = 20;
 
+    /** Bounds the entry. The unit is planned again for any others. */
+    private static final int MAX_SESSIONS_ENDED_AT_ONCE = 500;
+
     private final VpnState state;
     private final EndpointDirectory directory;
     private final VpnDispatch dispatch;
@@ -59,6 +64,7 @@ final class PublishPlanner {
     private final OverflowControl overflow;
     private final ReplayLogQuota log;
     private final Room room;
+    private final MqttQueues sessions;
     /** The round-robin counter for messages without a partition key. */
     private int nextPartition;
 
@@ -70,11 +76,12 @@ final class PublishPlanner {
         this.overflow = core.overflow();
         this.log = core.replayLogQuota();
         this.room = core.room();
+        this.sessions = new MqttQueues(state.sessions(), dispatch, room);
     }
 
     /**
-     * Returns a decision for each message, in order. If a message is rejected, or the replay log has no room for the
-     * work unit, the list contains only that result.
+     * Returns a decision for each message, in order. If a message is rejected, or the work unit must wait for room in the replay log
+     * or for the end of MQTT sessions, the list contains only that result.
      *
      * @param sender the client, whose user scopes the messages' publisher ids
      * @param acknowledged the messages that the unit removes, whose quota is available to its publishes
@@ -107,7 +114,7 @@ final class PublishPlanner {
             @Nullable PassingOn passingOn) {
         List<RoutingDecision> planned = new ArrayList<>(messages.size());
         UnitTotals totals = new UnitTotals(sender, new UnitKeys(draft, acknowledged), transacted, passingOn);
-        acknowledged.forEach(ack -> totals.add(ack.endpointId(), -1, -ack.sizeBytes()));
+        acknowledged.forEach(totals::acknowledge);
         for (EncodedMessage message : messages) {
             RoutingDecision next = plan(message, draft, totals);
             if (next instanceof RoutingDecision.Refused) {
@@ -129,6 +136,9 @@ final class PublishPlanner {
         Verdict verdict = log.check(totals.loggedBytes, draft);
         if (verdict != Verdict.FITS) {
             return List.of(new RoutingDecision.ReplayLogFull(verdict, totals.loggedBytes));
+        }
+        if (!totals.endedQueues.isEmpty()) {
+            return List.of(new RoutingDecision.SessionsEnd(List.copyOf(totals.endedQueues.values())));
         }
         totals.skipped.forEach(Runnable::run);
         if (passingOn != null) {
@@ -155,6 +165,7 @@ final class PublishPlanner {
         final boolean transacted;
         final @Nullable PassingOn passingOn;
         final Map<Long, long[]> messagesAndBytes = new HashMap<>(2);
+        final Set<Long> consumedFrom = new HashSet<>(2);
         final Set<PublisherAccepted> publishers = new HashSet<>(2);
         final Map<String, Long> highestSequences = new HashMap<>(2);
         /** The messages added to all endpoints. */
@@ -166,6 +177,9 @@ final class PublishPlanner {
         long loggedBytes;
         /** Actions that count silent discards by endpoints. They run only if the whole work unit is accepted. */
         final List<Runnable> skipped = new ArrayList<>(0);
+
+        /** The records that end MQTT sessions, by the id of the queue that cannot take a message. */
+        final Map<Long, SessionChange> endedQueues = new HashMap<>(0);
 
         /** Why an endpoint skips the current message, if that can only be streamed and exceeds its maximum size. */
         @Nullable
@@ -192,6 +206,11 @@ final class PublishPlanner {
             keys.takeFreed(key, endpointId).forEach(ref -> add(ref.endpointId(), -1, -ref.sizeBytes()));
         }
 
+        void acknowledge(AckRef ack) {
+            consumedFrom.add(ack.endpointId());
+            add(ack.endpointId(), -1, -ack.sizeBytes());
+        }
+
         void accept(PublisherAccepted publisher) {
             publishers.add(publisher);
             highestSequences.merge(publisher.publisherId(), publisher.sequence(), Math::max);
@@ -200,6 +219,10 @@ final class PublishPlanner {
         long messages(long endpointId) {
             long[] sums = messagesAndBytes.get(endpointId);
             return sums == null ? 0 : sums[0];
+        }
+
+        boolean acknowledgesMoreThanItAdds(long endpointId) {
+            return messages(endpointId) < 0 && consumedFrom.contains(endpointId);
         }
 
         long bytes(long endpointId) {
@@ -378,13 +401,15 @@ final class PublishPlanner {
             totals.replace(lastValue, target);
         }
         long placedBytes = (long) placements.size() * encoded.sizeBytes();
-        Rejection refusal = admit(endpoint, endpointState, encoded, placedBytes, draft, totals);
+        Rejection refusal = sessions.hasEnded(endpoint)
+                ? MqttQueues.refusalAfterEnd(endpoint)
+                : admit(endpoint, endpointState, encoded, placedBytes, draft, totals);
         if (refusal != null) {
             if (refusal.code() == ErrorCode.MESSAGE_TOO_BIG && encoded.sizeBytes() > LargeBody.MAX_WHOLE_BYTES) {
                 totals.tooBig = refusal;
             }
             totals.noteSkip(target, refusal.text().replace(endpoint.label() + " refused", "it refused"), draft);
-            return recordRejection(target, skips(refusal, encoded) ? refusal.silent() : refusal, encoded, totals);
+            return recordRejection(target, consequence(endpoint, refusal, encoded, totals), encoded, totals);
         }
         if (lastValue != null) {
             lastValues.put(target, lastValue);
@@ -393,6 +418,28 @@ final class PublishPlanner {
         placements.add(AdmissionCheck.placement(
                 endpoint, partition, encoded.message().priority(), expirationMillis, draft.nowMillis()));
         return null;
+    }
+
+    /** Returns what the sender learns of a refusal. Nobody is told of a direct message, and an MQTT subscriber is told instead of the sender. */
+    private Rejection consequence(
+            EndpointConfig endpoint, Rejection refusal, EncodedMessage encoded, UnitTotals totals) {
+        Message message = encoded.message();
+        if (!refusal.toSender() || !message.deliveryMode().isGuaranteed()) {
+            return refusal.silent();
+        }
+        if (isGuaranteedSendTo(endpoint, message) || endpoint.isStagingQueue()) {
+            return refusal;
+        }
+        if (sessions.hasEnded(endpoint)) {
+            return refusal.silent();
+        }
+        if (!sessions.endsFor(endpoint, refusal)) {
+            return refusal.bySubscriber(endpoint);
+        }
+        if (totals.endedQueues.size() < MAX_SESSIONS_ENDED_AT_ONCE) {
+            totals.endedQueues.putIfAbsent(endpoint.id(), EndedQueue.mark(endpoint.name(), refusal.text()));
+        }
+        return refusal.silent();
     }
 
     private boolean isGuaranteedSendTo(EndpointConfig endpoint, Message message) {
@@ -420,7 +467,7 @@ final class PublishPlanner {
                 endpointState,
                 added.messages + totals.messages(id),
                 added.bytes + totals.bytes(id),
-                overflow.limitBytes(endpoint, endpointState, added.bytes),
+                limitBytes(endpoint, overflow.limitBytes(endpoint, endpointState, added.bytes), totals),
                 freeVpnBytes(draft, totals) - placedBytes,
                 encoded);
         if (refusal != null) {
@@ -433,6 +480,16 @@ final class PublishPlanner {
                     : refusal;
         }
         return checkRoom(endpoint, endpointState, encoded, placedBytes, draft, totals);
+    }
+
+    /**
+     * A consumer may publish to a topic that its own subscription matches. It could never work off a full subscription if each result that is
+     * larger than its input were refused. A unit that adds no more messages there than it removes may therefore fill twice the quota.
+     */
+    private static long limitBytes(EndpointConfig endpoint, long usualBytes, UnitTotals totals) {
+        return endpoint.kind() == EndpointKind.TOPIC_ENDPOINT && totals.acknowledgesMoreThanItAdds(endpoint.id())
+                ? Math.max(usualBytes, 2 * endpoint.settings().maxSpoolBytes())
+                : usualBytes;
     }
 
     /** Returns null unless the VPN's reserve or the heap's limit keeps the message from the endpoint. */
@@ -455,25 +512,13 @@ final class PublishPlanner {
         Rejection byReserve = freedBytes >= sizeBytes
                 ? null
                 : AdmissionCheck.forLackOfRoom(endpoint, room.checkReserve(id, sizeBytes, addedToEndpoint, addedToVpn));
-        if (skips(byReserve, encoded) && room.sparesInReserve(id, sizeBytes, addedToEndpoint, addedToVpn)) {
-            byReserve = null;
-        }
         Rejection byHeap =
                 totals.messages(id) < 0 ? null : AdmissionCheck.forLackOfHeap(endpoint, room.checkHeap(id), encoded);
-        if (skips(byHeap, encoded) && room.sparesOnHeap(id)) {
-            byHeap = null;
-        }
         if (totals.passingOn != null) {
             totals.passingOn.waive(id, byReserve, byHeap);
             return null;
         }
         return byReserve == null ? byHeap : byReserve;
-    }
-
-    /** Returns whether there is a refusal of which the sender would not learn. */
-    private static boolean skips(@Nullable Rejection refusal, EncodedMessage encoded) {
-        return refusal != null
-                && !(refusal.toSender() && encoded.message().deliveryMode().isGuaranteed());
     }
 
     private int partition(EndpointConfig endpoint, Message message) {

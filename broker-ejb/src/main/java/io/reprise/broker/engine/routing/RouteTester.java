@@ -111,7 +111,7 @@ public final class RouteTester {
         boolean isFull = stored.usedBytes() + typicalBytes > settings.maxSpoolBytes();
         return isFull && !stored.replay().state().holdsBack()
                 ? "it has no room for a message of its average size"
-                : Objects.requireNonNullElse(core.room().checkPublish(endpoint, typicalBytes), "");
+                : Objects.requireNonNullElse(core.room().check(endpoint.id(), typicalBytes, 0, 0), "");
     }
 
     private Optional<RouteView> missed(EndpointConfig endpoint) {

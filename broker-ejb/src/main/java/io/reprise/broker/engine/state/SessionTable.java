@@ -2,6 +2,7 @@ package io.reprise.broker.engine.state;
 
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
+import io.reprise.broker.model.session.EndedQueue;
 import io.reprise.broker.model.session.SessionChange;
 import io.reprise.broker.model.session.SessionRecords;
 import java.util.List;
@@ -66,7 +67,18 @@ public final class SessionTable implements SessionRecords {
 
     @Override
     public List<String> ids() {
-        return sessions.keySet().stream().filter(id -> !id.equals(BEAN_PAUSES)).toList();
+        return sessions.keySet().stream()
+                .filter(id -> !id.equals(BEAN_PAUSES) && !id.startsWith(EndedQueue.ID_PREFIX))
+                .toList();
+    }
+
+    @Override
+    public List<String> endedQueues() {
+        return sessions.tailMap(EndedQueue.ID_PREFIX).keySet().stream()
+                .takeWhile(id -> id.startsWith(EndedQueue.ID_PREFIX))
+                .limit(MAX_ENDED_QUEUES)
+                .map(id -> id.substring(EndedQueue.ID_PREFIX.length()))
+                .toList();
     }
 
     @Override

@@ -86,7 +86,10 @@ class MessageEventsTest extends HistoryFixture {
     @Test
     void saysWhyAMessageReachedNoEndpoint() {
         broker.createQueue("picky", TestVpn.queue().with(Map.of("selector", "vip = TRUE")), "u");
-        broker.createQueue("closed", TestVpn.queue().with(Map.of("ingressEnabled", false)), "u");
+        broker.createQueue(
+                "closed",
+                TestVpn.queue().with(Map.of("ingressEnabled", false, "rejectMsgToSenderOnDiscardBehavior", "never")),
+                "u");
 
         publish(Message.to(TopicName.of("typo")).correlationId("a"));
         publish(Message.to(TopicName.of("u")).correlationId("b"));

@@ -337,7 +337,7 @@ class ConditionCheckTest {
 
     @Test
     void anEndpointThatDiscardsNeedsAttentionUntilItIsCorrected() {
-        change(Map.of("ingressEnabled", false, "egressEnabled", false));
+        change(Map.of("ingressEnabled", false, "egressEnabled", false, "rejectMsgToSenderOnDiscardBehavior", "never"));
         assertThat(describe("q")).isEqualTo("disabled Publishing and delivery are disabled.");
         publish(2);
         broker.clock.advance(Duration.ofHours(1));

@@ -279,6 +279,41 @@ class DeadLetterTest {
         assertThat(broker.spooled(DMQ)).isZero();
     }
 
+    @Test
+    void theDefaultDeadMessageQueueDeletesNothingThatFailsOrIsRejected() {
+        createQueue(1);
+        broker.change(DMQ, EndpointAttributes.MAX_REDELIVERY, 2L);
+        broker.publish("q", "m");
+        fail("q");
+
+        var session = broker.consume(DMQ);
+        broker.vpn.reject(next(session)).await().orThrow();
+        assertThat(broker.spooled(DMQ)).isOne();
+        broker.vpn.fail(next(session)).await().orThrow();
+        assertThat(broker.spooled(DMQ)).isOne();
+        broker = broker.restarted();
+
+        assertThat(broker.drain(broker.consume(DMQ))).isEmpty();
+        broker.awaitIdle();
+        assertThat(broker.spooled(DMQ)).isOne();
+    }
+
+    @Test
+    void anIneligibleMessageIsHeldIfItsDeadMessageQueueIsMissing() {
+        broker.createQueue("dead");
+        broker.createQueue("q", nonExclusive().with(Map.of("maxRedelivery", 1, "deadMsgQueue", "dead")), "q");
+        broker.administration.deleteEndpoint(EndpointKind.QUEUE, "dead", -1);
+        broker.publish(Message.to(TopicName.of("q"))
+                        .dmqEligible(false)
+                        .text("m")
+                        .build())
+                .orThrow();
+
+        fail("q");
+
+        assertThat(broker.spooled("q")).isOne();
+    }
+
     @ParameterizedTest
     @CsvSource({"true, true, 0", "false, false, 1", "true, false, 1", "false, true, 1"})
     void ineligibleMessageIsDeletedOnlyIfTheQueueRespectsDmqEligible(boolean ineligible, boolean respected, int kept) {

@@ -54,7 +54,6 @@ final class RedeliveryModel {
         int preparedLimit = -1;
 
         final String text;
-        final boolean eligible;
         final long ttlMillis;
         Queue queue;
         /** The id on the current queue, or 0 until the observer has found the message there. */
@@ -87,9 +86,8 @@ final class RedeliveryModel {
         @Nullable
         DeadLetterEvent firstDeadLetter;
 
-        Copy(String text, boolean eligible, long ttlMillis, Queue queue, long nowMillis) {
+        Copy(String text, long ttlMillis, Queue queue, long nowMillis) {
             this.text = text;
-            this.eligible = eligible;
             this.ttlMillis = ttlMillis;
             this.queue = queue;
             this.expiresMillis = ttlMillis == 0 ? 0 : nowMillis + ttlMillis;
@@ -160,10 +158,10 @@ final class RedeliveryModel {
 
     /**
      * Returns whether the message is deleted instead of dead-lettered. No queue in the model respects {@code
-     * dmqEligible}, so the flag matters only if the target is missing.
+     * dmqEligible}, so the flag must not matter.
      */
     boolean isDeletedInsteadOfMoved(Copy copy) {
-        return copy.queue.deadMsgQueue.isEmpty() || !copy.eligible && target(copy) == null;
+        return copy.queue.deadMsgQueue.isEmpty() && !copy.queue.name.equals("#DEAD_MSG_QUEUE");
     }
 
     private boolean hasRoom(Queue target, Copy copy) {

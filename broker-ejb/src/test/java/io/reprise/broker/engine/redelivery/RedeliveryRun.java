@@ -103,7 +103,7 @@ final class RedeliveryRun extends RedeliveryRunFixture {
         runWithFault(() -> broker.vpn.commit(WorkUnit.publishing(message)));
         if (fault.takesEffect()) {
             for (Queue each : both ? List.of(workQueues.get(0), workQueues.get(1)) : List.of(to)) {
-                model.copies.add(new Copy(text, eligible, ttlMillis, each, now()));
+                model.copies.add(new Copy(text, ttlMillis, each, now()));
             }
         }
         recover();

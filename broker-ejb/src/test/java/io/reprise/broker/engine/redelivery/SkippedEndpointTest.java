@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** An endpoint that misses a confirmed message because of a limit names that limit in its condition and in an alarm. */
+/** An endpoint that asks to be skipped, and misses a confirmed message because of a limit, names that limit in its condition and in an alarm. */
 class SkippedEndpointTest {
     private static final EndpointKind KIND = EndpointKind.TOPIC_ENDPOINT;
 
@@ -78,7 +78,12 @@ class SkippedEndpointTest {
 
     private void subscribe(Map<String, ?> settings) {
         broker.administration.createEndpoint(
-                KIND, "s", EndpointSettings.clientCreated(KIND).with(settings), List.of(TopicFilter.of("t")));
+                KIND,
+                "s",
+                EndpointSettings.clientCreated(KIND)
+                        .with(Map.of("rejectMsgToSenderOnDiscardBehavior", "never"))
+                        .with(settings),
+                List.of(TopicFilter.of("t")));
     }
 
     private List<String> alarms() {

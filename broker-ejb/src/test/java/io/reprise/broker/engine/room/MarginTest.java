@@ -10,7 +10,6 @@ import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.management.RouteView;
-import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -146,34 +145,28 @@ class MarginTest extends RoomFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"true,990000", "false,900000"})
-    void aSubscriptionIsSkippedInTheEndOfTheReserveOrIfItHoldsMuch(boolean besideStalled, long endBytes) {
+    @EnumSource
+    void aSubscriptionRefusesItsSenderAtALimit(Limit limit) {
         subscribeOffline();
-        if (besideStalled) {
-            fill(i -> message(STALLED, 5_000));
-        }
 
-        assertThat(send(200, 1, message(OFFLINE, 5_000))).isEqualTo(200);
+        long confirmed = send(30_000, limit == Limit.HEAP ? 100 : 1, limit.to(OFFLINE));
 
-        assertThat(usage().sizeBytes()).isEqualTo(endBytes);
-        assertThat(alarm(AlarmCode.MESSAGES_DISCARDED)).contains(RESERVED);
+        assertThat(storedOffline()).isEqualTo(confirmed).isBetween(1L, 29_999L);
+        assertThat(alarm(AlarmCode.MESSAGES_DISCARDED)).isEmpty();
         assertSmallQueueWorks();
     }
 
-    @ParameterizedTest
-    @CsvSource({"true,3000,110", "false,30000,100"})
-    void subscriptionsAreSkippedATenthBeyondTheLimitOfTheHeapOrIfTheyHoldMuch(
-            boolean besideStalled, int count, long endPercent) {
-        subscribeOffline();
-        if (besideStalled) {
-            broker.createTopicEndpoint("second", EndpointSettings.clientCreated(TOPIC_ENDPOINT), OFFLINE);
-            send(4_000, 20, Limit.HEAP.to(STALLED));
-        }
+    @Test
+    void aSubscriptionThatAsksToBeSkippedGetsNoMoreOfTheReserveThanAQueue() {
+        EndpointSettings skipped = EndpointSettings.clientCreated(TOPIC_ENDPOINT)
+                .with(Map.of("rejectMsgToSenderOnDiscardBehavior", "never"));
+        broker.createTopicEndpoint(OFFLINE, skipped, OFFLINE);
+        fill(i -> message(STALLED, 5_000));
 
-        send(count, 100, message(OFFLINE, 10).deliveryMode(DeliveryMode.NON_PERSISTENT));
+        assertThat(send(200, 1, message(OFFLINE, 5_000))).isEqualTo(200);
 
-        assertThat(usage().memory().keptBytes() * 100 / LIMIT_BYTES).isBetween(endPercent, endPercent + 1);
-        assertThat(alarm(AlarmCode.MESSAGES_DISCARDED)).contains(HEAP_USED_UP);
+        assertThat(usage().sizeBytes()).isEqualTo(925_000);
+        assertThat(alarm(AlarmCode.MESSAGES_DISCARDED)).contains(RESERVED);
         assertSmallQueueWorks();
     }
 
@@ -182,24 +175,11 @@ class MarginTest extends RoomFixture {
         subscribeOffline();
         fill(i -> message(STALLED, 5_000));
 
-        send(10, 1, message(OFFLINE, 5_000));
+        send(2, 1, message(OFFLINE, 5_000));
         assertThat(routeToSubscription()).isEqualTo(RouteView.Outcome.RECEIVES);
 
         send(10, 1, message(OFFLINE, 5_000));
         assertThat(routeToSubscription()).isEqualTo(RouteView.Outcome.REFUSES);
-    }
-
-    @Test
-    void aSubscriptionCanRefuseItsSenderInsteadOfBeingSkipped() {
-        subscribeOffline();
-        EndpointSettings refusing = EndpointSettings.clientCreated(TOPIC_ENDPOINT)
-                .with(Map.of("rejectMsgToSenderOnDiscardBehavior", "always"));
-        broker.administration.changeEndpoint(TOPIC_ENDPOINT, OFFLINE, refusing, -1);
-        fill(i -> message(STALLED, 5_000));
-
-        long confirmed = send(200, 1, message(OFFLINE, 5_000));
-
-        assertThat(storedOffline()).isEqualTo(confirmed).isBetween(1L, 199L);
     }
 
     private RouteView.Outcome routeToSubscription() {

@@ -54,7 +54,7 @@ abstract class RoomFixture {
         broker.createQueue(queue, EndpointSettings.standard(QUEUE), queue);
     }
 
-    /** Creates a durable subscription to its own name. By default, it is skipped when it has no room. */
+    /** Creates a durable subscription to its own name. */
     void subscribeOffline() {
         broker.createTopicEndpoint(OFFLINE, EndpointSettings.clientCreated(TOPIC_ENDPOINT), OFFLINE);
     }

@@ -271,17 +271,6 @@ class AdmissionTest {
     }
 
     @Test
-    void topicEndpointDiscardsSilentlyByDefault() {
-        broker.createTopicEndpoint("te", topicEndpoint().with(EndpointAttributes.MAX_MSG_SIZE, 1L), "t");
-
-        assertThat(broker.publish("t", "too large")).isInstanceOf(Stored.class);
-        assertThat(broker.administration
-                        .endpointStatistics(EndpointKind.TOPIC_ENDPOINT, "te")
-                        .discardedMsgs())
-                .isEqualTo(1);
-    }
-
-    @Test
     void durableTopicEndpointStoresMessagesThatMatchItsFilter() {
         broker.createTopicEndpoint("te", topicEndpoint(), "news/>");
         broker.publish("news/1", "one");

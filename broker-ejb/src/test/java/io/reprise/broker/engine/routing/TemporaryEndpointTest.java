@@ -194,8 +194,8 @@ class TemporaryEndpointTest {
                 .endpoint(EndpointKind.TOPIC_ENDPOINT, endpoint.name())
                 .orElseThrow()
                 .settings();
-        assertThat(settings.maxSpoolBytes()).isEqualTo(500_000_000);
-        assertThat(settings.rejectMsgToSender()).isEqualTo(RejectToSender.NEVER);
+        assertThat(settings.maxSpoolBytes()).isEqualTo(5_000_000_000L);
+        assertThat(settings.rejectMsgToSender()).isEqualTo(RejectToSender.ALWAYS);
         assertThat(broker.queueStatistics(queue.name()).spooledMsgCount()).isZero();
     }
 

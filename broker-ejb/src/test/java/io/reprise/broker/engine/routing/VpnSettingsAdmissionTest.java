@@ -104,7 +104,8 @@ class VpnSettingsAdmissionTest {
     @Test
     void endpointThatDiscardsSilentlyIsSkippedWhenTheVpnIsFull() {
         broker.createQueue("silent", queue().with(EndpointAttributes.REJECT_MSG_TO_SENDER, RejectToSender.NEVER), "t");
-        broker.createTopicEndpoint("te", topicEndpoint(), "t");
+        broker.createTopicEndpoint(
+                "te", topicEndpoint().with(EndpointAttributes.REJECT_MSG_TO_SENDER, RejectToSender.NEVER), "t");
         set(VpnAttributes.MAX_SPOOL_USAGE, 1L);
         broker.publish(large("t"));
 

@@ -115,8 +115,10 @@ record RemovalRules(EntryHead commit, EndpointDirectory directory, long nowMilli
         Optional<EndpointName> name =
                 cause == RemovalCause.EXPIRED ? settings.expiryMsgQueue() : settings.deadMsgQueue();
         Optional<EndpointConfig> queue = name.map(target -> directory.byName(EndpointKind.QUEUE, target.text()));
-        boolean deleted = name.isEmpty()
-                || (!message.sent.send.isDmqEligible() && (settings.respectDmqEligibleEnabled() || queue.isEmpty()));
+        boolean endsChain = endpoint.config.isDefaultDeadMessageQueue()
+                && (cause == RemovalCause.DELIVERY_LIMIT || cause == RemovalCause.REJECTED);
+        boolean deleted = (name.isEmpty() && !endsChain)
+                || (!message.sent.send.isDmqEligible() && settings.respectDmqEligibleEnabled());
         Violation.check(
                 deleted
                         || queue.filter(target -> moved(message).anyMatch(slot -> slot.isPlacedOn(target.id())))

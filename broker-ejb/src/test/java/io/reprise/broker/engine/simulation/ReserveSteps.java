@@ -9,20 +9,24 @@ import io.reprise.broker.engine.room.VpnUsage;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.session.EndedQueue;
 import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.topic.TopicName;
+import java.util.Map;
 
 /** The steps of a neighbour trace that may use the VPN's reserve, except for its last tenth. */
 final class ReserveSteps {
-    private static final int RESERVE_BYTES = 100_000;
     private static final int LAST_TENTH_FROM_BYTES = 990_000;
 
     private ReserveSteps() {}
@@ -65,30 +69,46 @@ final class ReserveSteps {
         }
     }
 
-    /** Sends to a new durable subscription without a consumer, as long as it must not be skipped, and then deletes it. */
+    /** Overfills a new durable subscription and then an MQTT session's queue, and deletes each. Neither may miss a confirmed message unnoticed. */
     record FillSubscription() implements Step {
-        private static final String NAME = "offline";
-        private static final int MESSAGE_BYTES = 3_000;
+        private static final String TOPIC = "offline";
+        private static final String SESSION =
+                EndpointName.ofMqttSession("offline").text();
+        private static final int SENDS = 6;
 
         @Override
         public void apply(World world) {
+            fill(world, TOPIC_ENDPOINT, TOPIC);
+            fill(world, QUEUE, SESSION);
+            TestClient.of(world.deployment.owner())
+                    .vpn()
+                    .commit(new WorkUnit().change(EndedQueue.clear(SESSION)))
+                    .orThrow();
+        }
+
+        private static void fill(World world, EndpointKind kind, String name) {
             AdministrationSpi administration = world.administration();
-            administration.createEndpoint(
-                    TOPIC_ENDPOINT, NAME, EndpointSettings.clientCreated(TOPIC_ENDPOINT), TestVpn.filters(NAME));
-            TestClient client = world.connect(0, false);
-            Message message = TestVpn.message(NAME, "x".repeat(MESSAGE_BYTES - NAME.length()));
-            long room =
-                    Math.min(RESERVE_BYTES, LAST_TENTH_FROM_BYTES - usage(world).sizeBytes());
+            EndpointSettings settings = EndpointSettings.clientCreated(kind).with(Map.of("maxMsgSpoolBytes", 10_000));
+            administration.createEndpoint(kind, name, settings, TestVpn.filters(TOPIC));
+            VpnSpi vpn = world.connect(0, false).vpn();
+            Message message = TestVpn.message(TOPIC, "x".repeat(3_000));
             int confirmed = 0;
-            while (confirmed < room / MESSAGE_BYTES
-                    && client.vpn().commit(WorkUnit.publishing(message)) instanceof Stored) {
+            while (confirmed < SENDS && vpn.commit(WorkUnit.publishing(message)) instanceof Stored) {
                 confirmed++;
             }
             world.awaitEngine();
-            long stored =
-                    administration.endpointStatistics(TOPIC_ENDPOINT, NAME).spooledMsgCount();
-            Violation.check(stored == confirmed, "subscription skipped", "it has %d of %d messages", stored, confirmed);
-            administration.deleteEndpoint(TOPIC_ENDPOINT, NAME, -1);
+            long stored = administration.endpointStatistics(kind, name).spooledMsgCount();
+            boolean ended = EndedQueue.reason(world.deployment.core().sessionRecords(), name)
+                    .isPresent();
+            Violation.check(
+                    ended ? name.equals(SESSION) && stored < confirmed : stored == confirmed,
+                    "subscription skipped",
+                    "%s has %d of %d messages; ended=%s",
+                    name,
+                    stored,
+                    confirmed,
+                    ended);
+            administration.deleteEndpoint(kind, name, -1);
         }
     }
 }

@@ -128,12 +128,13 @@ public final class EndpointAttributes {
 
     public static final EndpointAttribute<Boolean> RESPECT_TTL_ENABLED = declare(
             flagOn("respectTtlEnabled", "Whether messages expire according to the sender's time to live and maxTtl."));
-    public static final EndpointAttribute<String> DEAD_MSG_QUEUE = declare(Declaration.of(
-            "deadMsgQueue",
-            new QueueNameOrNone(),
-            "",
-            EndpointName.DEAD_MESSAGE_QUEUE.text(),
-            "Queue that receives dead messages. If empty, they are deleted."));
+    public static final EndpointAttribute<String> DEAD_MSG_QUEUE = declare(
+            Declaration.of(
+                    "deadMsgQueue",
+                    new QueueNameOrNone(),
+                    "",
+                    EndpointName.DEAD_MESSAGE_QUEUE.text(),
+                    "Queue that receives dead messages. If empty, they are deleted, except that #DEAD_MSG_QUEUE holds its failed messages."));
     public static final EndpointAttribute<String> EXPIRY_MSG_QUEUE = declare(
             Declaration.of(
                     "expiryMsgQueue",
@@ -152,13 +153,13 @@ public final class EndpointAttributes {
     public static final EndpointAttribute<RejectToSender> REJECT_MSG_TO_SENDER = declare(choice(
                     "rejectMsgToSenderOnDiscardBehavior",
                     RejectToSender.class,
-                    RejectToSender.WHEN_ENABLED,
+                    RejectToSender.ALWAYS,
                     "When a send fails because this endpoint cannot accept the message. Otherwise the "
                             + "endpoint is skipped.")
             .onTopicEndpoints(new KindVariant<>(
                     "rejectMsgToSenderOnDiscardBehavior",
                     choiceType(RejectToSender.class, EndpointKind.TOPIC_ENDPOINT),
-                    RejectToSender.NEVER)));
+                    RejectToSender.ALWAYS)));
     public static final EndpointAttribute<Boolean> REJECT_LOW_PRIORITY_MSG_ENABLED = declare(flag(
             "rejectLowPriorityMsgEnabled",
             "Whether messages with a priority below 4 are rejected once rejectLowPriorityMsgLimit is reached."));

@@ -98,16 +98,17 @@ public record EndpointSettings(EndpointKind kind, AttributeValues values) {
     }
 
     /**
-     * Returns the settings for a temporary endpoint: those of {@link #clientCreated}, with a quota of 500 MB. A queue
+     * Returns the settings for a temporary endpoint: those of {@link #clientCreated}. A queue has a quota of 500 MB,
      * is non-exclusive, respects priorities and accepts large messages. Only the owner may use the endpoint, unless it is shared.
      *
      * @param shared whether a topic endpoint is non-exclusive and open to up to 1000 consumers
      * @param selector selects the messages that a topic endpoint stores; empty for all
      */
     public static EndpointSettings temporary(EndpointKind kind, boolean shared, String selector) {
-        EndpointSettings settings = clientCreated(kind).with(EndpointAttributes.MAX_SPOOL_USAGE, TEMPORARY_MB);
+        EndpointSettings settings = clientCreated(kind);
         if (kind == EndpointKind.QUEUE) {
             return settings.withLargeMessages()
+                    .with(EndpointAttributes.MAX_SPOOL_USAGE, TEMPORARY_MB)
                     .with(EndpointAttributes.RESPECT_MSG_PRIORITY_ENABLED, true)
                     .with(EndpointAttributes.ACCESS_TYPE, AccessType.NON_EXCLUSIVE);
         }

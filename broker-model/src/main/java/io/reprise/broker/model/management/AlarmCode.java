@@ -9,9 +9,9 @@ import java.util.Locale;
 public enum AlarmCode {
     MESSAGES_HELD(
             "endpoint",
-            "Messages are held because they are corrupt, or their dead message queue is missing, disabled or full. Expired messages are also held while the server has no heap for more dead letters. So are dead letters that a bean has rejected.",
+            "Messages are held because they are corrupt, or their dead message queue is missing, disabled or full. Expired messages are also held while the server has no heap for more dead letters. So are dead letters that keep failing or are rejected.",
             "Check `heldReason` on the messages in state `held`. Create, enable or drain the dead message"
-                    + " queue, and they move automatically. If the heap is the reason, follow `heap-filling`. Retry or delete a rejected dead letter. Corrupt messages can only be deleted."),
+                    + " queue, and they move automatically. If the heap is the reason, follow `heap-filling`. Retry or delete a held dead letter. Corrupt messages can only be deleted."),
     DEAD_MESSAGE_QUEUE_FILLING(
             "queue",
             "A dead message queue uses more than 80 % of its quota, not counting the part that `spoolReservePercent` reserves.",
@@ -204,8 +204,8 @@ public enum AlarmCode {
             "If you need what the detail names, run a supported version of WildFly. Report the failure with `reprise support-bundle`."),
     MESSAGES_DISCARDED(
             "endpoint",
-            "An endpoint did not take a confirmed message, because of its size or a quota. The publisher was not told.",
-            "Raise the setting that the detail names, or consume faster. If a replay log has recorded the messages, replay them. Once there is room, the alarm clears within five minutes."),
+            "An endpoint with `rejectMsgToSenderOnDiscardBehavior=never` did not take a confirmed message, because of its size or a quota. The publisher was not told.",
+            "Raise the setting that the detail names, or consume faster. To fail such sends instead, set `always`. If a replay log has recorded the messages, replay them. Once there is room, the alarm clears within five minutes."),
     ALIASES_UNRESTRICTED(
             "VPN",
             "An open VPN restricts some users, but their realm does not supply `reprise-username`. Under another name that the realm accepts, such as an email address, they get the ACL profile `default`.",
@@ -254,7 +254,11 @@ public enum AlarmCode {
     HEAP_FILLING(
             "VPN",
             "Backlogs, keys and subjects take more than 80 % of the heap that `reprise.engine.backlogMemory` allows. At 100 %, sends to the large holders are refused.",
-            "Make room as the detail says, or restart the server with the heap that the detail gives.");
+            "Make room as the detail says, or restart the server with the heap that the detail gives."),
+    MQTT_SESSION_ENDED(
+            "MQTT client id",
+            "The broker ended an MQTT session and deleted its waiting messages, because its queue could not take a message. The client finds no session when it returns.",
+            "Find out why the client does not consume. If it needs more room, raise `reprise.wire.mqtt.sessionQueueSize`. The alarm clears after 24 hours or at a restart, and a node shows the latest 100.");
 
     private final String scope;
     private final String text;

@@ -57,7 +57,7 @@ public record RetryDefaults(long maxRedelivery, Duration firstDelay, Duration ma
         return attributes;
     }
 
-    /** A limit would delete dead letters, and an MQTT session must resend as soon as its client reconnects [MQTT-4.4.0-1]. */
+    /** A limit would withhold dead letters, and an MQTT session must resend as soon as its client reconnects [MQTT-4.4.0-1]. */
     private static boolean isExempt(String name) {
         return name.equals(EndpointName.DEAD_MESSAGE_QUEUE.text())
                 || name.equals(EndpointName.UNDELIVERED)

@@ -11,6 +11,8 @@ import java.util.Map;
  * served from memory.
  */
 public interface SessionRecords {
+    int MAX_ENDED_QUEUES = 1_000;
+
     /** Returns the session ids in ascending order. */
     @Forwarded(QUERY)
     List<String> ids();
@@ -18,6 +20,10 @@ public interface SessionRecords {
     /** Returns a copy of a session's records by key; empty if there is no such session. */
     @Forwarded(QUERY)
     Map<String, byte[]> of(String sessionId);
+
+    /** Returns the names of up to {@value #MAX_ENDED_QUEUES} queues that have an {@link EndedQueue} record. */
+    @Forwarded(QUERY)
+    List<String> endedQueues();
 
     /** Returns whether any other session has a record with this key. */
     @Forwarded(QUERY)

@@ -56,7 +56,7 @@ class EndpointSettingsTest {
         expected.put("expiryMsgQueue", "#deadMsgQueue");
         expected.put("countLostDeliveries", true);
         expected.put("respectDmqEligibleEnabled", false);
-        expected.put("rejectMsgToSenderOnDiscardBehavior", "when-queue-enabled");
+        expected.put("rejectMsgToSenderOnDiscardBehavior", "always");
         expected.put("rejectLowPriorityMsgEnabled", false);
         expected.put("rejectLowPriorityMsgLimit", 0L);
         expected.put("respectMsgPriorityEnabled", false);
@@ -77,7 +77,7 @@ class EndpointSettingsTest {
                 .contains(
                         entry("maxSpoolUsage", 5000L),
                         entry("maxBindCount", 1L),
-                        entry("rejectMsgToSenderOnDiscardBehavior", "never"))
+                        entry("rejectMsgToSenderOnDiscardBehavior", "always"))
                 .doesNotContainKeys("maxMsgSpoolUsage", "partitionCount");
         assertThat(TOPIC_ENDPOINT
                         .with(Map.of("rejectMsgToSenderOnDiscardBehavior", "when-topic-endpoint-enabled"))
@@ -317,7 +317,7 @@ class EndpointSettingsTest {
         if (!formatDefault(onTopicEndpoints).equals(formatDefault(onQueues))) {
             text.append("default ").append(formatDefault(onTopicEndpoints));
         }
-        return text.toString().strip();
+        return text.toString().strip().replaceFirst(";$", "");
     }
 
     private static <T> String formatDefault(Attribute<T> attribute) {

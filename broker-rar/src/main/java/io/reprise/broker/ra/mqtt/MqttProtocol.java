@@ -16,7 +16,7 @@ public final class MqttProtocol implements WireProtocol {
     public MqttProtocol(WireContext context) {
         sessions = new Sessions(context);
         MqttSessions.of(context.broker()).serve(new SessionAdministration(sessions));
-        SerialWork review = new SerialWork(context.blockingPool(), sessions::reviewRecovered);
+        SerialWork review = new SerialWork(context.blockingPool(), sessions::reviewDue);
         reviews = context.timer().scheduleWithFixedDelay(review::signal, 0, 1, TimeUnit.SECONDS);
     }
 

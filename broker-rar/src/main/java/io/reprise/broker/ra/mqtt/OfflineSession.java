@@ -10,15 +10,23 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.session.SessionChange;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.vpn.Caller;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Publishes a disconnected session's will and expires it. Uses only stored records, so it survives a restart. */
-record OfflineSession(SessionStore store, SessionQueues queues) {
+record OfflineSession(SessionStore store, SessionQueues queues, EndAlarms alarms) {
     private static final System.Logger LOG = SafeLogger.of(OfflineSession.class);
 
-    /** Publishes the will and expires the session if due. Returns the next due time (epoch ms), or empty if gone. */
+    /** Publishes the will, and ends the session if it has expired or missed a message. Returns the next due time (epoch ms), or empty if gone. */
     OptionalLong review(long nowMillis) {
         SessionHeader header = store.header().orElse(null);
+        Optional<String> reasonToEnd = header == null ? Optional.empty() : SessionQueues.reasonToEnd(store);
+        if (header != null && reasonToEnd.isPresent()) {
+            // The reason is deleted with the queue, and the rest of the session must not survive a crash after that.
+            header = header.expiringAtOnce();
+            store.commit(store.set(header));
+            alarms.raise(store.id(), reasonToEnd.get());
+        }
         if (header == null
                 || header.expirySeconds() == 0
                 || (!header.isConnected() && header.expiresMillis() <= nowMillis)) {

@@ -47,7 +47,7 @@ final class Session implements Executor {
         this.sessions = sessions;
         lock = new SessionLock(sessions.context().broker(), id, () -> afterPublishes(this::yieldIfInterrupted));
         store = new SessionStore(sessions.context().broker(), id, lock);
-        offline = new OfflineSession(store, sessions.queues());
+        offline = new OfflineSession(store, sessions.queues(), sessions.alarms());
         work = new SerialWork(sessions.context().blockingPool(), this::runBatch);
     }
 
@@ -104,7 +104,7 @@ final class Session implements Executor {
         });
     }
 
-    /** Publishes an offline session's will and expires it, if due. Then releases the caller's reference. */
+    /** Publishes an offline session's will and expires it, if due. Ends a session that has missed a message. Then releases the caller's reference. */
     void review(Runnable onDone) {
         afterPublishes(() -> {
             reviewNow();
@@ -319,6 +319,10 @@ final class Session implements Executor {
                 // If another node holds the session's lock, that node checks the will and expiry afterwards.
                 sessions.schedule(
                         store.id(), lock.tryAcquire(null) ? offline.review(nowMillis()) : OptionalLong.empty());
+            } else if (connected != null && SessionQueues.reasonToEnd(store).isPresent()) {
+                // The next review follows the closing of the socket.
+                connected.close(new MqttException(
+                        Reason.QUOTA_EXCEEDED, "The session has ended, because its queue could not take a message"));
             }
         } catch (RuntimeException e) {
             fail(e);

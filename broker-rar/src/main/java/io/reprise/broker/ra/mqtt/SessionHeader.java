@@ -23,6 +23,10 @@ record SessionHeader(ClientIdentity owner, boolean version5, long expirySeconds,
         return new SessionHeader(owner, version5, expirySeconds, millis);
     }
 
+    SessionHeader expiringAtOnce() {
+        return new SessionHeader(owner, version5, 0, disconnectedMillis);
+    }
+
     long expiresMillis() {
         return disconnectedMillis + expirySeconds * 1000;
     }

@@ -5,10 +5,10 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Permission;
-import io.reprise.broker.model.endpoint.RejectToSender;
 import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.message.LargeBody;
+import io.reprise.broker.model.session.EndedQueue;
 import io.reprise.broker.model.spi.ClusterLock;
 import io.reprise.broker.model.spi.CoordinationSpi;
 import io.reprise.broker.model.spi.LockSpi;
@@ -106,6 +106,24 @@ final class SessionQueues {
         if (find(vpn, name).isPresent()) {
             store.lock().change(new QueueChange.Delete(Caller.management(vpn), name));
         }
+        if (EndedQueue.reason(store.records(), name).isPresent()) {
+            store.commit(EndedQueue.clear(name));
+        }
+    }
+
+    /** Returns why the session must end; empty unless one of its queues has missed a message. */
+    static Optional<String> reasonToEnd(SessionStore store) {
+        return Stream.concat(Stream.of(nameOf(store.id().clientId())), groupsOf(store))
+                .flatMap(name -> EndedQueue.reason(store.records(), name).stream())
+                .findFirst();
+    }
+
+    /** Returns the names of the queues of the session's shared subscriptions. */
+    static Stream<String> groupsOf(SessionStore store) {
+        return store.subscriptions().stream()
+                .map(Subscription::filter)
+                .filter(MqttFilter::isShared)
+                .map(SessionQueues::nameOf);
     }
 
     Optional<EndpointView> find(String vpn, String name) {
@@ -116,13 +134,11 @@ final class SessionQueues {
         return context.broker().routing().endpoints(caller);
     }
 
-    /** A full queue drops new messages, so that an offline subscriber cannot block the publishers. */
     private EndpointSettings settings() {
         return EndpointSettings.clientCreated(EndpointKind.QUEUE)
                 .with(EndpointAttributes.MAX_SPOOL_USAGE, (long)
                         context.settings().sessionQueueMegabytes())
-                .with(EndpointAttributes.MAX_MSG_SIZE, (long) LargeBody.MAX_WHOLE_BYTES)
-                .with(EndpointAttributes.REJECT_MSG_TO_SENDER, RejectToSender.NEVER);
+                .with(EndpointAttributes.MAX_MSG_SIZE, (long) LargeBody.MAX_WHOLE_BYTES);
     }
 
     private void withGroupLock(String vpn, String name, Runnable action) {

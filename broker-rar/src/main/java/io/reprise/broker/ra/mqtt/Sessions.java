@@ -2,16 +2,19 @@ package io.reprise.broker.ra.mqtt;
 
 import static java.util.Objects.requireNonNull;
 
+import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.session.SessionRecords;
 import io.reprise.broker.model.spi.CoordinationSpi;
+import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.ra.wire.WireContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
@@ -32,12 +35,16 @@ final class Sessions {
 
     private final WireContext context;
     private final SessionQueues queues;
+    private final EndAlarms alarms;
     private final Permits blockingPermits = new Permits(MAX_BLOCKING_SESSIONS);
     private final Map<SessionId, SessionReference> inUse = new ConcurrentHashMap<>();
     private final Map<SessionId, Future<?>> timers = new ConcurrentHashMap<>();
 
     /** The {@link #term} in which each VPN's sessions were last reviewed. */
     private final Map<String, Object> reviewedTerms = new ConcurrentHashMap<>();
+
+    /** For each VPN, the sessions that have missed a message and still wait for their review. */
+    private final Map<String, Queue<String>> ending = new ConcurrentHashMap<>();
 
     private final CountDownLatch drained = new CountDownLatch(1);
     private volatile boolean closing;
@@ -47,6 +54,7 @@ final class Sessions {
     Sessions(WireContext context) {
         this.context = context;
         queues = new SessionQueues(context);
+        alarms = new EndAlarms(context.broker().shared(Alarms.class, Alarms::new), context.clock());
     }
 
     WireContext context() {
@@ -55,6 +63,10 @@ final class Sessions {
 
     SessionQueues queues() {
         return queues;
+    }
+
+    EndAlarms alarms() {
+        return alarms;
     }
 
     Permits blockingPermits() {
@@ -111,24 +123,64 @@ final class Sessions {
                         : OptionalLong.of(context.clock().millis() + 1000));
     }
 
-    /** Reviews all sessions of the VPNs that have been recovered, or have lost a node, since the last call. */
-    void reviewRecovered() {
+    /** Reviews all sessions of the VPNs that have been recovered, or have lost a node, since the last call, and those that have missed a message. */
+    void reviewDue() {
         List<String> vpns = context.broker().vpnNames();
         reviewedTerms.keySet().retainAll(vpns);
+        ending.values().removeIf(Queue::isEmpty);
         for (String vpn : vpns) {
-            term(vpn).filter(term -> !term.equals(reviewedTerms.put(vpn, term))).ifPresent(term -> reviewAll(vpn));
+            term(vpn).ifPresent(term -> reviewDue(vpn, term));
+        }
+        alarms.clearOld();
+    }
+
+    private void reviewDue(String vpn, Object term) {
+        if (!term.equals(reviewedTerms.put(vpn, term))) {
+            reviewAll(vpn);
+        } else if (!ending.containsKey(vpn)) {
+            reviewEnded(vpn);
         }
     }
 
     private void reviewAll(String vpn) {
         try {
-            Queue<String> ids = new ConcurrentLinkedQueue<>(records(vpn).ids());
-            for (int i = 0; i < MAX_CONCURRENT_REVIEWS; i++) {
-                reviewNext(vpn, ids);
-            }
+            startReviews(vpn, records(vpn).ids());
         } catch (BrokerException notServed) {
             reviewedTerms.remove(vpn);
         }
+    }
+
+    /** Every node does this, because only the node that has a session's connection can close it. */
+    private void reviewEnded(String vpn) {
+        try {
+            Set<String> queueNames = Set.copyOf(records(vpn).endedQueues());
+            if (!queueNames.isEmpty()) {
+                ending.put(vpn, startReviews(vpn, usersOf(vpn, queueNames)));
+            }
+        } catch (BrokerException e) {
+            LOG.log(System.Logger.Level.DEBUG, () -> "Ended sessions will be looked for again: " + e.getMessage());
+        }
+    }
+
+    /** A queue's name is a hash, so its sessions have to be searched. */
+    private List<String> usersOf(String vpn, Set<String> queueNames) {
+        boolean hasGroups = !queueNames.stream().allMatch(EndpointName::isMqttSession);
+        return records(vpn).ids().stream()
+                .filter(id -> queueNames.contains(SessionQueues.nameOf(id))
+                        || (hasGroups
+                                && SessionQueues.groupsOf(
+                                                SessionStore.forReading(context.broker(), new SessionId(vpn, id)))
+                                        .anyMatch(queueNames::contains)))
+                .toList();
+    }
+
+    /** Returns the ids whose review has not begun, as a live view. */
+    private Queue<String> startReviews(String vpn, List<String> clientIds) {
+        Queue<String> ids = new ConcurrentLinkedQueue<>(clientIds);
+        for (int i = 0; i < MAX_CONCURRENT_REVIEWS; i++) {
+            reviewNext(vpn, ids);
+        }
+        return ids;
     }
 
     /** Reviews the next session. Only a few reviews run at once, so that reconnecting clients find free threads. */

@@ -193,6 +193,32 @@ class BeanRejectionTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"transacted", "auto", "batch", "prepare"})
+    void deadLettersThatKeepFailingAreHeldAndCanBeRetried(String mode) throws Exception {
+        use(mode);
+        spec.setRejectExceptions("none");
+        spec.setMaxSequentialDeliveryFailures("0");
+        spec.setDestination("#DEAD_MSG_QUEUE");
+        spec.setMaxRedelivery("3");
+        EndpointMessages dead = engine.administration().messages(EndpointKind.QUEUE, "#DEAD_MSG_QUEUE");
+        Stream.of("bad1", "bad2", "bad3", "bad4", "bad5").forEach(text -> vpn.put("q", text));
+        engine.administration().messages(EndpointKind.QUEUE, "q").deadLetter("");
+
+        deploy();
+        await().until(() -> {
+            passDelay();
+            return dead.after(0, 9).stream().allMatch(letter -> letter.state() == MessageState.HELD);
+        });
+
+        assertThat(dead.after(0, 9)).hasSize(5).allSatisfy(letter -> {
+            assertThat(letter.deliveryCount()).isEqualTo(3);
+            assertThat(letter.heldReason()).contains("until it is retried or deleted");
+        });
+        assertThat(dead.retry("").retried()).isEqualTo(5);
+        assertThat(queue.waiting()).hasSize(5);
+    }
+
+    @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void failuresOfDifferentMessagesSlowOnlyABeanThatNamesNoOutages(boolean namesOutages) throws Exception {
         queue.set("redeliveryDelayOrderEnabled", false);

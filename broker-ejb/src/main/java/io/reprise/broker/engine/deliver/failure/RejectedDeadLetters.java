@@ -2,11 +2,9 @@ package io.reprise.broker.engine.deliver.failure;
 
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.MessageSlot;
-import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.endpoint.EndpointName;
 
 /**
- * The last dead message queue of a chain has nowhere to move a message, so a rejection there would delete it. A bean may have its
+ * A dead message queue that names no further one has nowhere to move a message. A bean may have its
  * {@code rejectExceptions} from a system property, without its author having asked for that. What it rejects there is therefore held [ADR 22].
  */
 public final class RejectedDeadLetters {
@@ -15,8 +13,6 @@ public final class RejectedDeadLetters {
     /** Whether a bean's rejection leaves the message on its endpoint. */
     public static boolean keeps(EndpointConfig endpoint, MessageSlot message) {
         return endpoint.settings().deadMsgQueue().isEmpty()
-                && (message.deadLetter() != null
-                        || (endpoint.kind() == EndpointKind.QUEUE
-                                && endpoint.name().equals(EndpointName.DEAD_MESSAGE_QUEUE.text())));
+                && (message.deadLetter() != null || endpoint.isDefaultDeadMessageQueue());
     }
 }

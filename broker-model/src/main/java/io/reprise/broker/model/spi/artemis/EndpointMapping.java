@@ -205,10 +205,7 @@ final class EndpointMapping {
             return;
         }
         setWithin(MAX_SPOOL_BYTES, size.number(), size);
-        set(
-                REJECT_MSG_TO_SENDER,
-                name.equals("DROP") ? RejectToSender.NEVER : RejectToSender.WHEN_ENABLED,
-                policy.element());
+        set(REJECT_MSG_TO_SENDER, name.equals("DROP") ? RejectToSender.NEVER : RejectToSender.ALWAYS, policy.element());
     }
 
     private void setTarget(EndpointAttribute<String> attribute, Value target) {

@@ -3,6 +3,7 @@ package io.reprise.broker.web.simulation;
 import io.reprise.broker.engine.simulation.ConfigurationChanges;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -40,6 +41,7 @@ final class Configuration {
             List.of(ObjectName.of(ObjectKind.DIVERT, "d0"), ObjectName.of(ObjectKind.DIVERT, "d1"));
 
     private static final String FILTERS = "filters";
+    private static final String WHEN_FULL = EndpointAttributes.REJECT_MSG_TO_SENDER.toString();
     private static final ConfigurationChanges CHANGES =
             new ConfigurationChanges(List.of("c"), Vpn.DESTINATIONS, Vpn.SELECTOR, "k", "client");
     private static final ReplayLogSettings LOG = ReplayLogSettings.DEFAULTS.with(
@@ -93,11 +95,18 @@ final class Configuration {
         Optional<String> added = vpn.endpoints().stream()
                 .filter(name -> !initialSettings.containsKey(name))
                 .findFirst();
+        added.filter(EndpointName::isMqtt).ifPresent(this::keepSessionWhenFull);
         added.ifPresent(name -> {
             initialSettings.put(name, vpn.endpoint(name).orElseThrow().settings());
             recordEndpoint(name, 0);
         });
         return added;
+    }
+
+    /** The audit follows each MQTT session through the whole round, so a full queue must be skipped instead of ending it. */
+    private void keepSessionWhenFull(String queue) {
+        EndpointSettings skipped = vpn.endpoint(queue).orElseThrow().settings().with(Map.of(WHEN_FULL, "never"));
+        vpn.run(administration -> administration.changeEndpoint(EndpointKind.QUEUE, queue, skipped, -1));
     }
 
     List<String> endpoints() {
@@ -106,6 +115,9 @@ final class Configuration {
 
     void changeEndpoint(String endpoint) {
         Map<String, Object> change = CHANGES.draw(dice.random(), ConfigurationChanges.table(Vpn.kind(endpoint)));
+        if (EndpointName.isMqtt(endpoint) && change.containsKey(WHEN_FULL)) {
+            return;
+        }
         // The subscriber would answer another selector by recreating its subscription.
         if (Vpn.kind(endpoint) == EndpointKind.QUEUE || !change.containsKey("selector")) {
             patchForAWhile(endpoint, change);
