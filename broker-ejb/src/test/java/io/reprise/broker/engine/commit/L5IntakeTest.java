@@ -12,6 +12,7 @@ import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
@@ -21,6 +22,7 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.QueuedPublisher;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
+import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -102,7 +104,11 @@ class L5IntakeTest {
     void anAcknowledgementIsDeferredOnlyIfNoMessageCanWaitForIt() {
         broker.createQueue("free", "free");
         broker.createQueue("full", TestVpn.queue().with(Map.of("maxDeliveredUnackedMsgsPerFlow", 1L)), "full");
-        broker.createQueue("grouped", TestVpn.queue().with(Map.of("groupOrderEnabled", true)), "grouped");
+        broker.createQueue("grouped", "grouped");
+        broker.publish(Message.to(TopicName.of("grouped"))
+                        .property("JMSXGroupID", "1")
+                        .build())
+                .orThrow();
 
         assertThat(Stream.of("free", "full", "grouped").filter(queue -> {
                     Delivery delivery = broker.publishAndReceive(broker.consume(queue), queue, "m");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
@@ -66,6 +67,7 @@ class WorkAtTheLimitTest extends RoomFixture {
 
     @Test
     void expiryThatFreesHeapIsNotHeldUp() {
+        broker.change(DMQ, EndpointAttributes.GROUP_ORDER_ENABLED, false);
         long sent = send(3_100, 100, expiring(100).property("JMSXGroupID", "customer"));
 
         expire();
