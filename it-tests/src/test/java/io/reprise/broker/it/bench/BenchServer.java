@@ -1,5 +1,7 @@
 package io.reprise.broker.it.bench;
 
+import static io.reprise.broker.it.cluster.PreviousRelease.openQueue;
+
 import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.process.FreePort;
 import io.reprise.broker.it.server.ApplicationDatasource;
@@ -156,9 +158,9 @@ final class BenchServer implements AutoCloseable {
         if (FullLog.isSelected()) {
             new FullLog(this).configure();
         }
-        BenchRow.queues().forEach(queue -> client().createQueue(queue, Map.of()));
+        BenchRow.queues().forEach(queue -> client().createQueue(queue, openQueue(Map.of())));
         for (String queue : BenchRow.FAN_OUT_QUEUES) {
-            client().createQueue(queue, Map.of());
+            client().createQueue(queue, openQueue(Map.of()));
             client().subscribe(queue, Sender.TOPIC);
         }
         options.peers().forEach(peer -> server.management().deploy(BenchArchive.of(peer, BenchBean.values())));

@@ -1,5 +1,6 @@
 package io.reprise.broker.it.cluster;
 
+import static io.reprise.broker.it.cluster.PreviousRelease.openQueue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -51,11 +52,11 @@ final class OrderCluster implements AutoCloseable {
     void start(Path ear) throws SQLException {
         cluster.start(ear);
         schema.execute("CREATE TABLE booked (position SERIAL, id VARCHAR(50))");
-        second.client().createQueue(SharedOrderBean.QUEUE, Map.of());
+        second.client().createQueue(SharedOrderBean.QUEUE, openQueue(Map.of()));
         second.client().subscribe(SharedOrderBean.QUEUE, OrderBean.TOPIC);
         schema.execute("CREATE TABLE placed (id VARCHAR(50))");
         schema.execute("CREATE TABLE received (id VARCHAR(50), node VARCHAR(10), attempt INT)");
-        second.client().createQueue(OrderBean.QUEUE, Map.of("accessType", "non-exclusive"));
+        second.client().createQueue(OrderBean.QUEUE, openQueue(Map.of("accessType", "non-exclusive")));
         second.client().subscribe(OrderBean.QUEUE, OrderBean.TOPIC);
         cluster.deploy(ShrinkWrap.create(WebArchive.class, "orders.war")
                 .addClasses(OrderBean.class, SharedOrderBean.class, OrderServlet.class)

@@ -1,5 +1,6 @@
 package io.reprise.broker.it.cluster;
 
+import static io.reprise.broker.it.cluster.PreviousRelease.openQueue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.server.ClusterNode;
@@ -30,7 +31,7 @@ final class RemoteConsumers {
 
     RemoteConsumers(ClusterNode node) {
         RepriseClient client = node.client();
-        client.createQueue(CORE_QUEUE, Map.of());
+        client.createQueue(CORE_QUEUE, openQueue(Map.of()));
         client.subscribe(CORE_QUEUE, OrderBean.TOPIC);
         try (HiveClient mqtt = connectMqtt(node)) {
             mqtt.subscribe(OrderBean.TOPIC);
@@ -39,7 +40,7 @@ final class RemoteConsumers {
         try (CoreClient core = new CoreClient(node, SuiteUsers.SUITE)) {
             core.publish("history", LOGGED);
         }
-        client.createQueue(REPLAYED, Map.of("maxDeliveredUnackedMsgsPerFlow", 200));
+        client.createQueue(REPLAYED, openQueue(Map.of("maxDeliveredUnackedMsgsPerFlow", 200)));
         client.subscribe(REPLAYED, "history");
         client.startReplay(REPLAYED, Map.of());
     }

@@ -2,6 +2,7 @@ package io.reprise.broker.it.cluster;
 
 import static io.reprise.broker.it.cluster.OrderCluster.LIMIT;
 import static io.reprise.broker.it.cluster.OrderCluster.cli;
+import static io.reprise.broker.it.cluster.PreviousRelease.openQueue;
 import static io.reprise.broker.model.documentation.CampaignPage.format;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -68,7 +69,7 @@ class UpgradeIT {
     }
 
     private static void processAfterARestorePoint(ClusterNode node) throws Exception {
-        node.client().createQueue("ledger", Map.of());
+        node.client().createQueue("ledger", openQueue(Map.of()));
         node.client().createRestorePoint("released", List.of("ledger"), () -> {});
         node.client().sendToQueue("ledger", "entry");
         try (CoreClient core = new CoreClient(node, SuiteUsers.SUITE)) {

@@ -1,5 +1,6 @@
 package io.reprise.broker.it.setup;
 
+import static io.reprise.broker.it.cluster.PreviousRelease.openQueue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.it.cli.Cli;
@@ -32,7 +33,7 @@ class UpgradeInstallIT {
             server.start("");
             RepriseClient broker = Installation.client();
             broker.awaitReady(Duration.ofMinutes(2));
-            broker.createQueue("orders", Map.of());
+            broker.createQueue("orders", openQueue(Map.of()));
             broker.sendToQueue("orders", "tea");
 
             ShippedServer.ProgramResult upgrade = current.install(
