@@ -31,6 +31,12 @@ public record EndpointSteps(ConfigurationDraft draft) {
     /** Runs the checks on an endpoint's name and settings that need no VPN state. Any thread may call it. */
     public static void requireValid(EndpointKind kind, String name, EndpointSettings settings) {
         EndpointName.of(name);
+        if (settings.kind() != kind) {
+            throw new BrokerException(
+                    ErrorCode.INVALID_PARAMETER,
+                    EndpointConfig.label(kind, name) + " cannot have the settings of a "
+                            + settings.kind().text());
+        }
         requireSelector(settings);
         PartitionedQueues.check(EndpointConfig.label(kind, name), settings);
     }
