@@ -15,6 +15,7 @@ import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.replay.ReplayStatus;
@@ -169,13 +170,15 @@ abstract class ReleasedDataTest {
     /** Receives and acknowledges the expected number of messages, and checks that none is left. */
     List<Delivery> drain(String queue, int expected) {
         List<Delivery> deliveries = new ArrayList<>();
+        List<PendingOutcome> acknowledgements = new ArrayList<>();
         try (ConsumerFlow flow = bind(queue)) {
             ConsumerSession session = flow.openSession();
             while (deliveries.size() < expected) {
                 Delivery delivery = SampleData.next(session);
-                vpn.commit(WorkUnit.acknowledging(delivery)).orThrow();
+                acknowledgements.add(vpn.submit(WorkUnit.acknowledging(delivery)));
                 deliveries.add(delivery);
             }
+            acknowledgements.forEach(outcome -> outcome.await().orThrow());
         }
         assertThat(statistics(queue).spooledMsgCount()).isZero();
         return deliveries;
