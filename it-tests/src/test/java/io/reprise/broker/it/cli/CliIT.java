@@ -382,7 +382,8 @@ class CliIT {
     @Test
     void definitionsArePlannedBeforeTheyChangeAnything() {
         useNewVpn("cli-definitions");
-        cli.run("queue create kept --set maxRedelivery=77").ok();
+        cli.run("queue create kept --set maxRedelivery=77 --set egressEnabled=false")
+                .ok();
         String edited = cli.run("definitions export").ok().replace("77", "78");
         cli.run("queue create extra").ok();
         cli.run("publish -q extra x").ok();
@@ -390,12 +391,12 @@ class CliIT {
         assertThat(cli.pipe(edited, "definitions plan -").ok()).contains("maxRedelivery: 77 -> 78");
         assertThat(cli.pipe(edited, "definitions apply -").failed(2)).contains("1 to change");
         String partial = """
-                {"definitionsVersion":1,"msgVpns":[{"msgVpnName":"cli-definitions","queues":[{"queueName":"kept","maxRedelivery":3}]}]}""";
+                {"definitionsVersion":2,"msgVpns":[{"msgVpnName":"cli-definitions","queues":[{"queueName":"kept","maxRedelivery":3}]}]}""";
         assertThat(cli.pipe(partial, "definitions apply -").out())
-                .contains("maxRedelivery: 77 -> 3", "egressEnabled: true -> false", "queue update");
+                .contains("maxRedelivery: 77 -> 3", "egressEnabled: false -> true", "queue update");
         Cli.Result asJson = cli.pipe(partial, "definitions apply - --json");
         assertThat(asJson.out()).isEmpty();
-        assertThat(asJson.err()).contains("egressEnabled: true -> false", "--yes");
+        assertThat(asJson.err()).contains("egressEnabled: false -> true", "--yes");
         assertThat(cli.pipe(edited, "definitions apply - --prune --yes").failed(1))
                 .contains("extra");
         assertThat(cli.pipe(edited, "definitions apply - --prune --prune-messages --yes")
@@ -409,7 +410,7 @@ class CliIT {
         assertThat(cli.pipe(shrunk, "definitions apply - --on-conflict merge").failed(2))
                 .contains("dead-letters 1 message");
         Cli.Result updated = cli.run(
-                "queue update kept --set maxMsgSpoolBytes=1 --set overflowPolicy=discardOld --set deadMsgQueue= --set maxTtl=5");
+                "queue update kept --set maxMsgSpoolBytes=1 --set overflowPolicy=discardOld --set deadMsgQueue= --set maxTtl=5 --set respectTtlEnabled=false");
         assertThat(updated.ok()).contains("Changed queue");
         assertThat(updated.err()).contains("deletes 1 message", "maxTtl has no effect");
     }
