@@ -100,11 +100,14 @@ public final class GaleraCluster implements AutoCloseable {
         GaleraInstallation.changeOwnerToServerUser(folder);
     }
 
+    /** Members that join at the same moment can cost the first one its quorum during a state transfer, after which it accepts no queries. */
     private void bootstrap() {
         members.get(0).launch("--wsrep-new-cluster");
         members.get(0).awaitSynced();
-        members.subList(1, SIZE).forEach(GaleraMember::launch);
-        members.subList(1, SIZE).forEach(GaleraMember::awaitSynced);
+        for (GaleraMember member : members.subList(1, SIZE)) {
+            member.launch();
+            member.awaitSynced();
+        }
     }
 
     private static String addresses(Stream<Integer> ports) {
