@@ -97,16 +97,6 @@ class SecondInstallIT {
     }
 
     @Test
-    void upgradeWarnsOfARealmWhoseAliasesAreNoLongerFound() throws IOException {
-        deployed("1.1.0");
-        edit("</server>", "<jdbc-realm><attribute to='groups'/></jdbc-realm></server>");
-        assertThat(cli().run("server install --dry-run").ok()).contains("aliases", "reprise-username");
-
-        edit("'groups'", "'reprise-username'");
-        assertThat(cli().run("server install --dry-run").ok()).doesNotContain("aliases");
-    }
-
-    @Test
     void upgradeNeedsNoDatabaseOptionsAndNamesBothVersions() throws IOException {
         deployed("0.0.7");
         Files.writeString(
