@@ -46,7 +46,7 @@ test("a line is one row above its texts, and each level can be deleted", async (
 test("a plan names the consumer of a queue that it prunes", async ({ ui }) => {
   await ui.signIn("admin", "definitions");
   await ui.field("Document").fill('{"definitionsVersion":1,"msgVpns":[{"msgVpnName":"default"}]}');
-  await ui.field("If an object exists with other settings").selectOption("merge");
+  await expect(ui.field("If an object exists with other settings")).toHaveValue("merge");
   await ui.field("Delete omitted objects").check();
   await ui.field("Even if they contain messages").check();
   await ui.button("Show plan").click();

@@ -14,8 +14,8 @@ const ALL = "SEMP/v2/config/definitions";
 const MAX_ROWS = 500;
 const MAX_WARNINGS = 5;
 const CONFLICT_POLICIES = {
-  fail: "Report a conflict",
   merge: "Change only the settings that it names",
+  fail: "Report a conflict",
   keep: "Keep the existing settings",
   replace: "Replace the settings",
 };

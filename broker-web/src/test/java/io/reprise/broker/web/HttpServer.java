@@ -46,7 +46,7 @@ public final class HttpServer implements BeforeEachCallback, AfterEachCallback {
     public HttpServer(WebSettings settings, Instant start) {
         this.settings = settings;
         this.engine = new TestEngine(start);
-        engine.broker().createVpn(VpnName.of("other"), VpnSettings.DEFAULTS);
+        engine.broker().createVpn(VpnName.of("other"), VpnSettings.OPEN);
     }
 
     public HttpServer(TestEngine engine) {

@@ -8,6 +8,7 @@ import io.reprise.broker.model.definition.ObjectDefinition;
 import io.reprise.broker.model.definition.ReplayLogDefinition;
 import io.reprise.broker.model.definition.VpnDefinition;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.object.ObjectKind;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -46,6 +47,8 @@ public final class VpnExport {
 
     /** Returns the settings and built-in objects with which a VPN starts. */
     public static VpnDefinition ofNewVpn(String vpn, InstantSource clock) {
-        return of(vpn, ConfigurationDraft.ofNewVpn(vpn, clock).directory());
+        VpnDefinition builtIn = of(vpn, ConfigurationDraft.ofNewVpn(vpn, clock).directory());
+        return new VpnDefinition(
+                vpn, VpnSettings.DEFAULTS, builtIn.endpoints(), builtIn.replayLogs(), builtIn.objects());
     }
 }

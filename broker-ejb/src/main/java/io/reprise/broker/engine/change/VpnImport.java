@@ -94,11 +94,13 @@ public final class VpnImport {
 
     private void importVpnSettings() {
         VpnSettings before = draft.vpnConfig().settings();
+        VpnSettings after = definition.settings().replacing(before);
+        // Closed settings may be an administrator's choice, even if they equal the defaults.
+        boolean initial = before.equals(VpnSettings.OPEN) || (before.equals(VpnSettings.DEFAULTS) && after.closed());
         planBuilder.reconcile(
                 new ChangeTarget(DefinitionNames.VPNS, "", definition.name(), "VPN '" + definition.name() + "'"),
-                before.equals(VpnSettings.DEFAULTS),
-                ImportPlanBuilder.differences(
-                        before.values(), definition.settings().values()),
-                () -> new VpnSteps(draft).change(definition.settings(), -1));
+                initial,
+                ImportPlanBuilder.differences(before.values(), after.values()),
+                () -> new VpnSteps(draft).change(after, -1));
     }
 }

@@ -14,7 +14,7 @@ public record VpnSteps(ConfigurationDraft draft) {
     public VpnConfig change(VpnSettings settings, long expectedVersion) {
         VpnConfig before = draft.vpnConfig();
         requireVersion(before, expectedVersion);
-        VpnConfig after = before.withSettings(settings);
+        VpnConfig after = before.withSettings(settings.replacing(before.settings()));
         draft.put(after);
         return after;
     }

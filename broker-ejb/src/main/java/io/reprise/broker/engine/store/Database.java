@@ -70,7 +70,7 @@ public final class Database implements VpnCatalog {
         owners = new JpaOwnerTable(dataSource, opener, options.ownerSilence(), galera);
         restores = options.positionFile().map(file -> new RestoreDetector(sessions, file));
         try {
-            rows.createIfAbsent(Broker.DEFAULT_VPN, VpnSettings.DEFAULTS);
+            rows.createIfAbsent(Broker.DEFAULT_VPN, VpnSettings.OPEN);
             restores.ifPresent(RestoreDetector::runOnce);
         } catch (RuntimeException failure) {
             factory.close();

@@ -99,9 +99,9 @@ public final class SettingsJson {
                 : null;
     }
 
-    /** Parses a VPN's settings as stored by any version. Missing attributes get their defaults. */
+    /** Parses a VPN's settings as stored by any version. Missing attributes get their defaults, but a row without {@code closed} is open. */
     public static VpnSettings readVpn(String json) {
-        return VpnSettings.DEFAULTS.with(parse(json));
+        return VpnSettings.OPEN.with(parse(json));
     }
 
     /** Parses a replay log's settings as stored by any version. Missing attributes get their defaults. */

@@ -3,10 +3,15 @@ package io.reprise.broker.engine.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.Acl;
+import io.reprise.broker.engine.fixture.DefinitionTexts;
+import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.TestClient;
+import io.reprise.broker.engine.store.SettingsJson;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.definition.ImportOptions;
+import io.reprise.broker.model.definition.OnConflict;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.VpnAttributes;
@@ -14,6 +19,7 @@ import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.access.RemoteClients;
@@ -21,6 +27,8 @@ import io.reprise.broker.model.vpn.Broker;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ClosedVpnTest {
@@ -92,6 +100,74 @@ class ClosedVpnTest {
                             -1);
             assertThat(isDenied(user.vpn())).isTrue();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "1, true", "1, false"})
+    void settingsThatOmitClosedNeitherOpenNorCloseAVpn(int node, boolean closed) {
+        try (InMemoryCluster cluster = InMemoryCluster.start(2)) {
+            AdministrationSpi vpn = cluster.node(node).administration();
+            vpn.changeVpn(VpnSettings.DEFAULTS.with(VpnAttributes.CLOSED, closed), -1);
+
+            vpn.changeVpn(VpnSettings.DEFAULTS.with(VpnAttributes.MAX_SPOOL_USAGE, 7L), -1);
+            assertThat(vpn.vpn().settings().closed()).isEqualTo(closed);
+
+            for (OnConflict policy : OnConflict.values()) {
+                vpn.changeVpn(VpnSettings.DEFAULTS, -1);
+                assertApplied(cluster.node(node).broker(), "'default','maxMsgSpoolUsage':8", policy);
+                assertThat(vpn.vpn().settings().maxSpoolBytes()).isEqualTo(8_000_000);
+                assertThat(vpn.vpn().settings().closed()).as("%s", policy).isEqualTo(closed);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(OnConflict.class)
+    void importCreatesAClosedVpnUnlessItSaysOtherwise(OnConflict policy) {
+        try (InMemoryBroker vpn = InMemoryBroker.start()) {
+            assertApplied(vpn.broker(), "'hr'", policy);
+            assertApplied(vpn.broker(), "'shop','closed':false", policy);
+
+            assertThat(vpn.broker().vpnNames())
+                    .filteredOn(name ->
+                            vpn.broker().administration(name).vpn().settings().closed())
+                    .containsExactly("hr");
+        }
+    }
+
+    @Test
+    void importThatKeepsSettingsDoesNotReopenAVpn() {
+        try (InMemoryBroker vpn = InMemoryBroker.start()) {
+            vpn.administration().changeVpn(CLOSED, -1);
+
+            assertApplied(vpn.broker(), "'default','closed':false", OnConflict.KEEP);
+
+            assertThat(vpn.administration().vpn().settings().closed()).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void exportSaysWhetherAVpnIsClosed(boolean closed) {
+        try (InMemoryBroker vpn = InMemoryBroker.start()) {
+            vpn.administration().changeVpn(VpnSettings.DEFAULTS.with(VpnAttributes.CLOSED, closed), -1);
+
+            assertThat(DefinitionTexts.text(vpn.broker().definitions().export(List.of(Broker.DEFAULT_VPN))))
+                    .contains("\"closed\":" + closed);
+        }
+    }
+
+    @Test
+    void storedVpnThatOmitsClosedIsOpen() {
+        assertThat(SettingsJson.readVpn("{\"enabled\":true}").closed()).isFalse();
+    }
+
+    private static void assertApplied(BrokerSpi broker, String nameAndMembers, OnConflict policy) {
+        String text = "{'definitionsVersion':2,'msgVpns':[{'msgVpnName':" + nameAndMembers + "}]}";
+        assertThat(broker.definitions()
+                        .importDocument(DefinitionTexts.document(text), ImportOptions.of(policy))
+                        .problems())
+                .isEmpty();
     }
 
     private static boolean isDenied(VpnSpi vpn) {

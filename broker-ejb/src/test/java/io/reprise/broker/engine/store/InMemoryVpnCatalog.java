@@ -26,7 +26,7 @@ public final class InMemoryVpnCatalog implements VpnCatalog {
 
     public InMemoryVpnCatalog(InstantSource clock) {
         this.clock = clock;
-        createVpn(VpnName.of(Broker.DEFAULT_VPN), VpnSettings.DEFAULTS);
+        createVpn(VpnName.of(Broker.DEFAULT_VPN), VpnSettings.OPEN);
     }
 
     /** Returns the store of the VPN's current owner. */

@@ -62,7 +62,11 @@ class DefinitionsOfSeveralVpnsTest {
         assertThat(plan.problems()).isEmpty();
         assertThat(plan.applied()).isTrue();
         String export = exported();
-        assertThat(export).contains("\"msgVpnName\":\"orders\",\"maxMsgSpoolUsage\":7", "\"queueName\":\"d\"", "o/>");
+        assertThat(export)
+                .contains(
+                        "\"msgVpnName\":\"orders\",\"closed\":true,\"maxMsgSpoolUsage\":7",
+                        "\"queueName\":\"d\"",
+                        "o/>");
         broker = broker.restarted();
         assertThat(exported()).isEqualTo(export);
         Definitions read = broker.broker.definitions().export(broker.broker.vpnNames());

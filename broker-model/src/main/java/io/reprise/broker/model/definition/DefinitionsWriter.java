@@ -4,6 +4,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.RetryDefaults;
+import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.settings.AttributeValues;
@@ -16,7 +17,7 @@ import java.util.stream.Collectors;
 
 /**
  * Converts definitions to a document. Equal definitions always give the same document. Only settings that differ from
- * their defaults are written, in declaration order. Stateless.
+ * their defaults are written, in declaration order, and {@code closed}, whose omission would leave a VPN as it is. Stateless.
  */
 public final class DefinitionsWriter {
     private DefinitionsWriter() {}
@@ -34,6 +35,7 @@ public final class DefinitionsWriter {
     private static Map<String, Object> vpn(VpnDefinition vpn) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put(DefinitionNames.VPN_NAME, vpn.name());
+        json.put(VpnAttributes.CLOSED.name(), vpn.settings().closed());
         putNonDefaults(json, vpn.settings().values(), VpnSettings.DEFAULTS.values());
         for (EndpointKind kind : EndpointKind.values()) {
             List<Map<String, Object>> ofKind = vpn.endpoints().stream()

@@ -135,8 +135,9 @@ public final class VpnAttributes {
             "closed",
             new AttributeType.Flag(),
             "",
-            false,
-            "Whether the VPN admits only administrators, the server's own applications and the users that have a role for it or a client username in it.");
+            true,
+            "Whether the VPN admits only administrators, the server's own applications and the users that have a role for it or a client username in it. "
+                    + "An existing VPN keeps its value unless a request names this attribute. The VPN default starts open.");
 
     public static final Attribute<Long> MAX_SNAPSHOT_USAGE = ALL.declare(
                     "maxSnapshotUsage",

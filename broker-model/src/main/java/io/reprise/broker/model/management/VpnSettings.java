@@ -4,12 +4,18 @@ import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeValues;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 
 /** The complete, validated {@linkplain VpnAttributes settings} of a VPN. Immutable. */
 public record VpnSettings(AttributeValues values) {
     private static final long BYTES_PER_MB = 1_000_000;
 
-    public static final VpnSettings DEFAULTS = new VpnSettings(VpnAttributes.ALL.defaults());
+    /** The default settings. A VPN that is created with them is closed, and one that is changed to them stays open or closed. */
+    public static final VpnSettings DEFAULTS =
+            new VpnSettings(VpnAttributes.ALL.defaults().withUnset(Set.of(VpnAttributes.CLOSED.name())));
+
+    /** The default settings, but open. The VPN {@code default} starts with these. */
+    public static final VpnSettings OPEN = DEFAULTS.with(VpnAttributes.CLOSED, false);
 
     /**
      * Returns a copy with the attributes of a JSON object applied. The keys are the management API's names.
@@ -25,6 +31,13 @@ public record VpnSettings(AttributeValues values) {
     /** Returns a copy with one attribute changed. */
     public <T> VpnSettings with(Attribute<T> attribute, T value) {
         return new VpnSettings(values.with(attribute, value));
+    }
+
+    /** Returns the settings that a VPN has once these replace {@code current}: it opens or closes only if these say so. */
+    public VpnSettings replacing(VpnSettings current) {
+        return values.unset().contains(VpnAttributes.CLOSED.name())
+                ? with(VpnAttributes.CLOSED, current.closed())
+                : this;
     }
 
     /** Returns the JSON form, with every attribute in declaration order. */

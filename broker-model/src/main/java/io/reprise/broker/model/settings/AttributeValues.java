@@ -28,7 +28,7 @@ public final class AttributeValues {
         this.unset = Set.copyOf(unset);
     }
 
-    /** Returns the attributes whose value a VPN's default may replace. Setting one removes it from here. {@link #equals} ignores this. */
+    /** Returns the attributes that nobody has set, and whose value the engine may therefore replace. Setting one removes it from here. {@link #equals} ignores this. */
     public Set<String> unset() {
         return unset;
     }

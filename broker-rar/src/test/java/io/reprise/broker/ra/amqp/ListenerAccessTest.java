@@ -103,7 +103,7 @@ final class ListenerAccessTest extends AmqpFixture {
 
     @Test
     void theUserNameSelectsAVpn() {
-        broker.broker().createVpn(VpnName.of("shop"), VpnSettings.DEFAULTS);
+        broker.broker().createVpn(VpnName.of("shop"), VpnSettings.OPEN);
 
         try (JMSContext context = factory("").createContext("vpn:shop:bob", "secret")) {
             assertThatThrownBy(() -> context.createConsumer(orders))

@@ -78,7 +78,7 @@ final class CoreAccessTest extends CoreFixture {
     @Test
     void theUserNameSelectsAVpnAndAnonymousClientsGetTheConfiguredOne() throws JMSException {
         set("anonymousUsername", "nobody");
-        broker.broker().createVpn(VpnName.of("shop"), VpnSettings.DEFAULTS);
+        broker.broker().createVpn(VpnName.of("shop"), VpnSettings.OPEN);
         closedLater(factory("").createConnection(null, null));
 
         assertThatThrownBy(() -> contextOf("vpn:shop:bob").createConsumer(orders))
@@ -120,7 +120,7 @@ final class CoreAccessTest extends CoreFixture {
                 "jms.queue.pay.*", Map.of()));
         Queue pay = createQueue("pay", Map.of());
         createQueue("pay.out", Map.of());
-        broker.broker().createVpn(VpnName.of("shop"), VpnSettings.DEFAULTS);
+        broker.broker().createVpn(VpnName.of("shop"), VpnSettings.OPEN);
         JMSContext guest = contextOf("guest");
         guest.setClientID("g");
 

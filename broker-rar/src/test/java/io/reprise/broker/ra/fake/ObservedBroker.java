@@ -57,7 +57,7 @@ public final class ObservedBroker implements AfterEachCallback {
     }
 
     public ObservedVpn createVpn(String name) {
-        spi.createVpn(VpnName.of(name), VpnSettings.DEFAULTS.with(Map.of("enabled", true)));
+        spi.createVpn(VpnName.of(name), VpnSettings.OPEN.with(Map.of("enabled", true)));
         return vpn(name);
     }
 

@@ -91,7 +91,7 @@ class RealmUsersTest {
         try (InMemoryBroker engine = InMemoryBroker.start()) {
             BrokerSpi broker = engine.broker();
             AliasAlarm alarm = new AliasAlarm(broker, users, () -> now);
-            broker.createVpn(VpnName.of("hr"), VpnSettings.DEFAULTS);
+            broker.createVpn(VpnName.of("hr"), VpnSettings.OPEN);
             alarm.runOnce();
             ObjectName till = ObjectName.of(ObjectKind.CLIENT_USERNAME, "till");
             broker.administration("default").objects().create(till, Acl.withProfile("default"));

@@ -393,8 +393,12 @@ class CliIT {
         String partial = """
                 {"definitionsVersion":2,"msgVpns":[{"msgVpnName":"cli-definitions","queues":[{"queueName":"kept","maxRedelivery":3}]}]}""";
         assertThat(cli.pipe(partial, "definitions apply -").out())
-                .contains("maxRedelivery: 77 -> 3", "egressEnabled: false -> true", "queue update");
-        Cli.Result asJson = cli.pipe(partial, "definitions apply - --json");
+                .contains("maxRedelivery: 77 -> 3")
+                .doesNotContain("egressEnabled");
+        assertThat(cli.pipe(partial, "definitions apply - --on-conflict replace")
+                        .out())
+                .contains("maxRedelivery: 77 -> 3", "egressEnabled: false -> true", "returns to its default");
+        Cli.Result asJson = cli.pipe(partial, "definitions apply - --on-conflict replace --json");
         assertThat(asJson.out()).isEmpty();
         assertThat(asJson.err()).contains("egressEnabled: false -> true", "--yes");
         assertThat(cli.pipe(edited, "definitions apply - --prune --yes").failed(1))
@@ -407,8 +411,7 @@ class CliIT {
         cli.run("publish -q kept x").ok();
         String shrunk =
                 partial.replace("\"maxRedelivery\":3", "\"maxMsgSpoolBytes\":1,\"overflowPolicy\":\"discardOld\"");
-        assertThat(cli.pipe(shrunk, "definitions apply - --on-conflict merge").failed(2))
-                .contains("dead-letters 1 message");
+        assertThat(cli.pipe(shrunk, "definitions apply -").failed(2)).contains("dead-letters 1 message");
         Cli.Result updated = cli.run(
                 "queue update kept --set maxMsgSpoolBytes=1 --set overflowPolicy=discardOld --set deadMsgQueue= --set maxTtl=5 --set respectTtlEnabled=false");
         assertThat(updated.ok()).contains("Changed queue");

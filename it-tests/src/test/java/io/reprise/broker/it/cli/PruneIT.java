@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 @ServerSetup(SharedBroker.class)
 class PruneIT {
     private static final String FILE = "{\"definitionsVersion\":1,\"msgVpns\":[{\"msgVpnName\":\"default\"}]}";
-    private static final String OPTIONS = " - --prune --on-conflict merge --prune-messages";
+    private static final String OPTIONS = " - --prune --prune-messages";
 
     private final Cli cli = new Cli("admin");
 

@@ -164,7 +164,7 @@ record ErrorCase(ErrorCode code, Runnable setUp, Supplier<ApiResponse> request, 
     /** Recreates the VPN and its queue in the state that every case expects. */
     static void createVpn() {
         deleteVpn();
-        ok(admin("PUT", VPN, "{}"));
+        ok(admin("PUT", VPN, "{'closed':false}"));
         ok(admin("PUT", QUEUE, "{'ingressEnabled':true,'egressEnabled':true}"));
     }
 

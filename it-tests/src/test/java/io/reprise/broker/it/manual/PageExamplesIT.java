@@ -183,9 +183,7 @@ class PageExamplesIT extends ManagementSuite {
     /** Creates the tutorial's queues and replay log. */
     private static void defineShop() {
         String definitions = ManualPage.named("tutorial.md").code("json").get(0);
-        new Cli("admin")
-                .pipe(definitions, "definitions apply - --on-conflict merge --yes")
-                .ok();
+        new Cli("admin").pipe(definitions, "definitions apply - --yes").ok();
     }
 
     private static void purgeDeadLetters() {

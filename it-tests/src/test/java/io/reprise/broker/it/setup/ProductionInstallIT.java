@@ -67,7 +67,7 @@ class ProductionInstallIT {
         broker.createQueue("orders", Map.of("owner", "erin", "maxMsgSpoolUsage", 30_000, "maxRedelivery", 3));
         broker.configure("POST", "clientUsernames", Map.of("clientUsername", "carol", "enabled", true));
         broker.createVpn("hr");
-        broker.ofVpn("hr").changeVpn(Map.of("maxMsgSpoolUsage", 77, "enabled", false));
+        broker.ofVpn("hr").changeVpn(Map.of("closed", false, "maxMsgSpoolUsage", 77, "enabled", false));
         cli.run("log create own --quota 12 --vpn hr").ok();
         publishAs("dave").ok();
 

@@ -32,8 +32,8 @@ public record DefinitionCommands(Session session) {
                 names = "--on-conflict",
                 paramLabel = "POLICY",
                 description =
-                        "For objects that exist with other settings: merge (change only what the file names), replace (default), keep or fail.")
-        private String onConflict = "replace";
+                        "For objects that exist with other settings: merge (the default: change only what the file names), replace (also reset what it omits), keep or fail.")
+        private String onConflict = "merge";
 
         @Option(names = "--prune", description = "Delete objects that the file omits, in the VPNs that it names.")
         private boolean prune;
@@ -122,9 +122,8 @@ public record DefinitionCommands(Session session) {
 
     private static void preview(JsonObject plan, Import options, Terminal terminal) {
         table().print(changes(plan), terminal);
-        if (Fields.number(plan, "changeCount") > 0 && !options.onConflict.equalsIgnoreCase("merge")) {
-            terminal.line(
-                    "An attribute that the file omits returns to its default. --on-conflict merge keeps it, and 'reprise queue update' changes single attributes.");
+        if (Fields.number(plan, "changeCount") > 0 && options.onConflict.equalsIgnoreCase("replace")) {
+            terminal.line("With --on-conflict replace, an attribute that the file omits returns to its default.");
         }
     }
 

@@ -83,7 +83,7 @@ class TeamIsolationTest {
     }
 
     private void fill(String vpn, String queue, int messages) {
-        broker.broker().createVpn(new VpnName(vpn), VpnSettings.DEFAULTS);
+        broker.broker().createVpn(new VpnName(vpn), VpnSettings.OPEN);
         broker.broker()
                 .administration(vpn)
                 .createEndpoint(

@@ -114,7 +114,7 @@ final class Vpn {
     }
 
     void create() {
-        broker().createVpn(VpnName.of(name), VpnSettings.DEFAULTS.with(Configuration.HISTORY));
+        broker().createVpn(VpnName.of(name), VpnSettings.OPEN.with(Configuration.HISTORY));
         BrokerNode.await(
                 "every node serves " + name,
                 () -> nodes.running().stream()

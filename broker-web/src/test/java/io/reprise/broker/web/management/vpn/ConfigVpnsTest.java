@@ -61,7 +61,7 @@ class ConfigVpnsTest {
         assertThat(answer.status()).isEqualTo(400);
         assertThat(answer.sempError()).isEqualTo(error);
         assertThat(answer.sempDescription()).contains(text);
-        assertThat(settings()).isEqualTo(VpnSettings.DEFAULTS);
+        assertThat(settings()).isEqualTo(VpnSettings.OPEN);
     }
 
     @Test
@@ -95,6 +95,21 @@ class ConfigVpnsTest {
                         .json("PATCH", VPN, "{'maxMsgSpoolUsage':7}")
                         .status())
                 .isEqualTo(403);
+    }
+
+    @Test
+    void aVpnIsOpenOnlyAfterARequestHasSaidSo() {
+        assertThat(isClosedAfter("POST", VPNS, "{'msgVpnName':'posted'}")).isTrue();
+        assertThat(isClosedAfter("PUT", VPNS + "/put", "{}")).isTrue();
+        assertThat(isClosedAfter("PUT", VPNS + "/put", "{'maxMsgSpoolUsage':7}"))
+                .isTrue();
+        assertThat(isClosedAfter("POST", VPNS, "{'msgVpnName':'open','closed':false}"))
+                .isFalse();
+        assertThat(isClosedAfter("PUT", VPN, "{}")).isFalse();
+    }
+
+    private boolean isClosedAfter(String method, String path, String body) {
+        return server.as("admin").json(method, path, body).data().getBoolean("closed");
     }
 
     @Test

@@ -86,7 +86,7 @@ public final class RepriseClient {
         return new RepriseClient(urlEncode(name), root, user, password);
     }
 
-    /** Creates a VPN, which is active when this returns. */
+    /** Creates a closed VPN, which is active when this returns. */
     public void createVpn(String name) {
         ModelNode body = new ModelNode();
         body.get("msgVpnName").set(name);
