@@ -50,8 +50,8 @@ export function StartReplay({ log, target }) {
   }
   /** @param {Row} values */
   function onSubmit({ collection, name, rate, selector, backlog }) {
-    // The broker rejects a start before the log was created. Here that simply means from the beginning.
-    const fromTime = from && from > log.createdTime ? from : undefined;
+    // The broker rejects a start before the log was created. Here that means from its creation.
+    const fromTime = from && Math.max(from, log.createdTime);
     const published = { ...(query.after ? { afterMsg: query.after } : { fromTime }), toTime: to };
     const consumed = { consumedAfter: from, consumedBefore: to ?? (from ? undefined : serverNow() + 1) };
     const request = {

@@ -39,13 +39,22 @@ public final class ReplayLogTrim {
     /** Returns the effects that empty the log, for its deletion. */
     public static List<Effect> everything(VpnState state) {
         LogTotals log = state.log();
-        return effects(log, new Cut(state.lastMsgId(), log.messages(), log.sizeBytes()));
+        return effects(
+                log,
+                new Cut(
+                        state.lastMsgId(),
+                        state.entries().logged().newestTimeMillis(),
+                        log.messages(),
+                        log.sizeBytes()));
     }
 
     static List<Effect> effects(LogTotals log, Cut cut) {
         return cut.messages() == 0
                 ? List.of()
                 : List.of(new Trimmed(
-                        cut.throughMsgId(), log.trimmedCount() + cut.messages(), log.trimmedBytes() + cut.sizeBytes()));
+                        cut.throughMsgId(),
+                        log.trimmedCount() + cut.messages(),
+                        log.trimmedBytes() + cut.sizeBytes(),
+                        cut.throughMillis()));
     }
 }

@@ -101,8 +101,13 @@ public sealed interface Effect {
      * @param throughMsgId the new low-water mark
      * @param trimmedCount the running total of trimmed messages
      * @param trimmedBytes the running total of their bytes
+     * @param throughMillis when the newest trimmed message was stored; 0 if that is not recorded
      */
-    record Trimmed(long throughMsgId, long trimmedCount, long trimmedBytes) implements Effect {}
+    record Trimmed(long throughMsgId, long trimmedCount, long trimmedBytes, long throughMillis) implements Effect {
+        public Trimmed(long throughMsgId, long trimmedCount, long trimmedBytes) {
+            this(throughMsgId, trimmedCount, trimmedBytes, 0);
+        }
+    }
 
     /**
      * A replay started on an endpoint [LOG.md L21-L23]. The existing backlog is set aside (kept, but not delivered), and new

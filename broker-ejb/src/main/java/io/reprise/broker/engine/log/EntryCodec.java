@@ -56,6 +56,7 @@ public final class EntryCodec {
     private static final int PRESENTED = 9;
     private static final int HORIZON = 10;
     private static final int TRIMMED = 13;
+    private static final int TRIMMED_WITH_TIME = 47;
     // Tags 11 and 16 are unused. They were reserved for retained messages [LOG.md L27].
     private static final int REPLAY_STARTED = 12;
     private static final int REPLAY_ENDED = 14;
@@ -204,8 +205,12 @@ public final class EntryCodec {
         } else if (effect instanceof EndpointDeleted deleted) {
             out.writeByte(ENDPOINT_DELETED).writeVarLong(deleted.endpointId());
         } else if (effect instanceof Trimmed trimmed) {
-            out.writeByte(TRIMMED).writeVarLong(trimmed.throughMsgId());
+            out.writeByte(trimmed.throughMillis() == 0 ? TRIMMED : TRIMMED_WITH_TIME)
+                    .writeVarLong(trimmed.throughMsgId());
             out.writeVarLong(trimmed.trimmedCount()).writeVarLong(trimmed.trimmedBytes());
+            if (trimmed.throughMillis() != 0) {
+                out.writeVarLong(trimmed.throughMillis());
+            }
         } else if (effect instanceof ReplayStarted started) {
             ReplayCodec.write(
                     out.writeByte(ReplayCodec.isScoped(started) ? SCOPED_REPLAY_STARTED : REPLAY_STARTED), started);
@@ -269,6 +274,8 @@ public final class EntryCodec {
             case SESSION_CHANGED -> new Effect.SessionChanged(readSessionChange(in));
             case ENDPOINT_DELETED -> new EndpointDeleted(in.readVarLong());
             case TRIMMED -> new Trimmed(in.readVarLong(), in.readVarLong(), in.readVarLong());
+            case TRIMMED_WITH_TIME ->
+                new Trimmed(in.readVarLong(), in.readVarLong(), in.readVarLong(), in.readVarLong());
             case REPLAY_STARTED -> ReplayCodec.readStarted(in, false);
             case SCOPED_REPLAY_STARTED -> ReplayCodec.readStarted(in, true);
             case REPLAY_FED -> ReplayCodec.readFed(in);

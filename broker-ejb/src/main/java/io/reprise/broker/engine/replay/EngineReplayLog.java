@@ -12,6 +12,8 @@ import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.replay.feed.LogReader;
 import io.reprise.broker.engine.replay.feed.LogReader.Page;
+import io.reprise.broker.engine.replay.feed.ReplayLocator;
+import io.reprise.broker.engine.replay.feed.TrimmedPart;
 import io.reprise.broker.engine.replay.point.RestorePointCatalog;
 import io.reprise.broker.engine.state.LoggedIndex;
 import io.reprise.broker.engine.state.LoggedIndex.Cut;
@@ -24,6 +26,7 @@ import io.reprise.broker.model.replay.LoggedMatches;
 import io.reprise.broker.model.replay.LoggedMessage;
 import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.model.replay.ReplayLogStatus;
+import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.search.MessageSearch;
 import io.reprise.broker.model.search.SearchProgress;
 import io.reprise.broker.model.spi.ReadStart;
@@ -87,7 +90,8 @@ record EngineReplayLog(CallScope scope) implements ReplayLog {
                 counters.logged.total().bytes(),
                 counters.trimmed.total().bytes(),
                 counters.logged.recent(nowMillis).bytes(),
-                counters.trimmed.recent(nowMillis).bytes());
+                counters.trimmed.recent(nowMillis).bytes(),
+                TrimmedPart.of(stats, access.config()).beforeMillis());
     }
 
     @Override
@@ -162,6 +166,15 @@ record EngineReplayLog(CallScope scope) implements ReplayLog {
         LogAccess access = accessAfterSends();
         long first = access.reader().firstMsgIdAtOrAfter(time.toEpochMilli());
         return first == 0 ? access.core().summary().lastMsgId() : first - 1;
+    }
+
+    @Override
+    public long beforeStart(ReplayStart start) {
+        VpnCore core = accessAfterSends().core();
+        String description = "range of the replay log";
+        long msgId = ReplayLocator.of(scope.epoch()).msgIdBefore(description, start);
+        TrimmedPart.read(core).requireWhole(description, start);
+        return msgId;
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.reprise.broker.engine.replay.feed.ReplayLocator;
 import io.reprise.broker.engine.replay.feed.ReplayPlan;
 import io.reprise.broker.engine.replay.feed.ReplaySelection;
 import io.reprise.broker.engine.replay.feed.StartingRoutes;
+import io.reprise.broker.engine.replay.feed.TrimmedPart;
 import io.reprise.broker.engine.replay.point.ConsumedMessages;
 import io.reprise.broker.engine.replay.point.PointCoverage;
 import io.reprise.broker.engine.replay.point.StoredPoint;
@@ -24,6 +25,7 @@ import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRange;
+import io.reprise.broker.model.replay.ReplayStart;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -42,11 +44,12 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
     private record Backlog(long messages, PackedMap aliasesByRoot) {}
 
     /** Returns the counts. They may or may not include messages that are published or acknowledged during the call. */
-    public ReplayPreview preview(EndpointConfig endpoint, ReplayPlan plan, boolean topicFilterEnabled) {
+    public ReplayPreview preview(
+            EndpointConfig endpoint, ReplayPlan plan, ReplayStart start, boolean topicFilterEnabled) {
         long lastMsgId = core.summary().lastMsgId();
         long throughMsgId = Math.min(plan.throughMsgId(), lastMsgId);
         // Taken before the count, which would otherwise exceed the range if the log is trimmed meanwhile.
-        ReplayRange range = locator.range(plan.fromMsgId(), throughMsgId);
+        ReplayRange range = TrimmedPart.read(core).describe(locator.range(plan.fromMsgId(), throughMsgId), start);
         core.callOnCommitter(state -> new ReplayDecider(core).refusal(plan, endpoint, state))
                 .ifPresent(Rejected::orThrow);
         ReplayScope scope = core.callOnCommitter(state -> new StartingRoutes(core).fix(plan, endpoint));

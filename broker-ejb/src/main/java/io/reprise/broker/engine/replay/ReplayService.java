@@ -20,6 +20,7 @@ import io.reprise.broker.engine.replay.feed.ReplayDecider;
 import io.reprise.broker.engine.replay.feed.ReplayFeeders;
 import io.reprise.broker.engine.replay.feed.ReplayLocator;
 import io.reprise.broker.engine.replay.feed.ReplayPlan;
+import io.reprise.broker.engine.replay.feed.TrimmedPart;
 import io.reprise.broker.engine.replay.point.AckTrimmer;
 import io.reprise.broker.engine.replay.point.ConsumedMessages;
 import io.reprise.broker.engine.replay.point.EngineRestorePoints;
@@ -151,10 +152,13 @@ public class ReplayService extends Feature<Replay> implements ReplaySpi {
     private Optional<ReplayRange> locateAndStart(
             ReplayAccess replayAccess, EndpointConfig endpoint, String replayId, ReplayRequest request) {
         VpnCore core = replayAccess.core();
+        TrimmedPart trimmed;
         try {
             ReplayPlan plan = LogReader.translatingReadFailures(() -> replayAccess
                     .locator()
                     .locate(core.directory().replayLog(), endpoint, replayId, request, replayAccess.byClient()));
+            trimmed = request.consumed().isEmpty() ? TrimmedPart.read(core) : TrimmedPart.NONE;
+            trimmed.requireWhole("replay of " + endpoint.label(), request.from());
             boolean hasGap = false;
             if (request.consumed().isPresent()) {
                 ConsumedMessages consumed = ConsumedMessages.find(
@@ -178,7 +182,8 @@ public class ReplayService extends Feature<Replay> implements ReplaySpi {
 
         EndpointReplay started = committedState(core, endpoint).replay();
         try {
-            return Optional.of(replayAccess.locator().range(started.fromMsgId(), started.throughMsgId()));
+            ReplayRange range = replayAccess.locator().range(started.fromMsgId(), started.throughMsgId());
+            return Optional.of(trimmed.describe(range, request.from()));
         } catch (StoreUnavailableException e) {
             throw new BrokerException(
                     ErrorCode.OUTCOME_UNKNOWN,
@@ -229,7 +234,7 @@ public class ReplayService extends Feature<Replay> implements ReplaySpi {
         return request.consumed()
                 .map(period -> ConsumedMessages.find(core, replayAccess.points(), endpoint, period))
                 .map(consumed -> previewer.preview(endpoint, consumed.narrow(plan, null), consumed, isFiltered))
-                .orElseGet(() -> previewer.preview(endpoint, plan, isFiltered));
+                .orElseGet(() -> previewer.preview(endpoint, plan, request.from(), isFiltered));
     }
 
     @Override

@@ -160,6 +160,7 @@ public record CheckpointCopier(String vpn, VpnState state) {
                 state.log().loggedCount(),
                 state.log().loggedBytes(),
                 state.log().trimmedThroughMsgId(),
+                state.log().trimmedThroughMillis(),
                 state.log().trimmedCount(),
                 state.log().trimmedBytes(),
                 state.log().newestMsgId());

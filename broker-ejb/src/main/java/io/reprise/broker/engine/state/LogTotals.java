@@ -12,6 +12,7 @@ public final class LogTotals {
     private long loggedCount;
     private long loggedBytes;
     private long trimmedThroughMsgId;
+    private long trimmedThroughMillis;
     private long trimmedCount;
     private long trimmedBytes;
     private long newestMsgId;
@@ -32,6 +33,7 @@ public final class LogTotals {
     boolean apply(Trimmed trimmed) {
         boolean advances = trimmed.throughMsgId() > trimmedThroughMsgId;
         trimmedThroughMsgId = Math.max(trimmedThroughMsgId, trimmed.throughMsgId());
+        trimmedThroughMillis = Math.max(trimmedThroughMillis, trimmed.throughMillis());
         trimmedCount = Math.max(trimmedCount, trimmed.trimmedCount());
         trimmedBytes = Math.max(trimmedBytes, trimmed.trimmedBytes());
         return advances;
@@ -55,6 +57,11 @@ public final class LogTotals {
     /** Returns the low-water mark: all logged messages up to this id have been trimmed. */
     public long trimmedThroughMsgId() {
         return trimmedThroughMsgId;
+    }
+
+    /** Returns when the newest trimmed message was stored. It is 0 before the first trim, and if only a release 1.x has trimmed. */
+    public long trimmedThroughMillis() {
+        return trimmedThroughMillis;
     }
 
     public long trimmedCount() {

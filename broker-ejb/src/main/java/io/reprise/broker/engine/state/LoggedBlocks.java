@@ -62,10 +62,11 @@ final class LoggedBlocks {
         return end;
     }
 
-    /** Returns the last id of the logged entries before a span, or 0. */
-    long lastMsgIdBefore(LogSpan span) {
+    /** Returns the span before this one, if any. */
+    @Nullable
+    LogSpan before(LogSpan span) {
         Map.Entry<Long, LogSpan> earlier = blocks.lowerEntry(span.firstCommitNo());
-        return earlier == null ? 0 : earlier.getValue().lastLoggedMsgId();
+        return earlier == null ? null : earlier.getValue();
     }
 
     /** Finds the first that meets a condition, which all later ones must meet too. */

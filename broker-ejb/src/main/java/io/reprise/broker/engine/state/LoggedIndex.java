@@ -48,9 +48,9 @@ public final class LoggedIndex {
         }
     }
 
-    /** A prefix of the replay log that can be trimmed. {@code throughMsgId} is 0 if it is empty. */
-    public record Cut(long throughMsgId, long messages, long sizeBytes) {
-        public static final Cut NOTHING = new Cut(0, 0, 0);
+    /** A prefix of the replay log that can be trimmed. {@code throughMsgId}, and the time of its newest message, are 0 if it is empty. */
+    public record Cut(long throughMsgId, long throughMillis, long messages, long sizeBytes) {
+        public static final Cut NOTHING = new Cut(0, 0, 0, 0);
     }
 
     /** Receives the number of references that a trim releases on each entry. */
@@ -380,7 +380,8 @@ public final class LoggedIndex {
     }
 
     private Cut cut(Predicate<LogSpan> reachesEnd, CutCondition includes) {
-        return searchOrRefuse(reachesEnd, block -> cutIn(block, includes), () -> cutAt(newestMsgId(), end));
+        return searchOrRefuse(
+                reachesEnd, block -> cutIn(block, includes), () -> cutAt(newestMsgId(), newestTimeMillis(), end));
     }
 
     private Cut cutIn(IndexBlock block, CutCondition includes) {
@@ -394,33 +395,38 @@ public final class LoggedIndex {
                     break;
                 }
                 position = position.plus(columns.messages(slot), columns.sizeBytes(slot));
-                cut = cutAt(block.lastMsgId(slot), position);
+                cut = cutAt(block.lastMsgId(slot), columns.timeMillis(slot), position);
             }
         }
         return cut;
     }
 
     private Cut cutBefore(IndexBlock block) {
-        return cutAt(
-                lastMsgIdBefore(block), block.columns().before(block.columns().first()));
+        LogSpan earlier = spanBefore(block);
+        return earlier == null
+                ? Cut.NOTHING
+                : cutAt(
+                        earlier.lastLoggedMsgId(),
+                        earlier.lastLoggedMillis(),
+                        block.columns().before(block.columns().first()));
     }
 
-    private long lastMsgIdBefore(IndexBlock block) {
+    private @Nullable LogSpan spanBefore(IndexBlock block) {
         Segment segment = segments.covering(block.firstCommitNo);
         if (segment == null) {
-            return blocks.lastMsgIdBefore(block);
+            return blocks.before(block);
         }
-        return cache.require(segment).all().stream()
+        IndexBlock inSegment = cache.require(segment).all().stream()
                 .filter(earlier -> earlier.logged != null && earlier.firstCommitNo < block.firstCommitNo)
-                .mapToLong(IndexBlock::lastLoggedMsgId)
-                .max()
-                .orElseGet(() -> blocks.lastMsgIdBefore(segment));
+                .max(Comparator.comparingLong(IndexBlock::lastLoggedMsgId))
+                .orElse(null);
+        return inSegment == null ? blocks.before(segment) : inSegment;
     }
 
-    private Cut cutAt(long throughMsgId, LogPosition position) {
+    private Cut cutAt(long throughMsgId, long throughMillis, LogPosition position) {
         LogPosition size = position.minus(start);
         return size.messages() > 0 && throughMsgId > trimmedThroughMsgId
-                ? new Cut(throughMsgId, size.messages(), size.sizeBytes())
+                ? new Cut(throughMsgId, throughMillis, size.messages(), size.sizeBytes())
                 : Cut.NOTHING;
     }
 

@@ -100,7 +100,8 @@ public final class Recovery {
                             new Trimmed(
                                     checkpoint.trimmedThroughMsgId(),
                                     checkpoint.trimmedCount(),
-                                    checkpoint.trimmedBytes()),
+                                    checkpoint.trimmedBytes(),
+                                    checkpoint.trimmedThroughTime()),
                             checkpoint.newestLoggedMsgId());
         }
         if (from > header.tailCommitNo() + 1) {

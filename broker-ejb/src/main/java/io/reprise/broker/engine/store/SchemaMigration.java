@@ -57,7 +57,7 @@ final class SchemaMigration {
 
     /** These run while all nodes are stopped. Those of later levels run while messages flow, so they must not copy or rewrite a table. */
     private static final List<String> LEVEL_SEVEN =
-            List.of("V31__format_level_7.sql", "V32__former_endpoint_defaults.sql");
+            List.of("V31__format_level_7.sql", "V32__former_endpoint_defaults.sql", "V33__time_of_the_last_trim.sql");
 
     private SchemaMigration() {}
 

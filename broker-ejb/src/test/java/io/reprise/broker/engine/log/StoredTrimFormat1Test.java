@@ -21,11 +21,24 @@ class StoredTrimFormat1Test {
 
     @Test
     void decodesAndEncodesTheGoldenBytes() {
-        byte[] content = HexFormat.of().parseHex(GOLDEN);
-        int checksum = EntryCodec.crc32c(content, 0, content.length);
-        byte[] stored = HexFormat.of().parseHex(GOLDEN + HexFormat.of().toHexDigits(checksum));
+        assertStoredAs(GOLDEN, HEAD);
+    }
 
-        assertThat(EntryCodec.decode(stored)).isEqualTo(HEAD);
-        assertThat(EntryCodec.encode(HEAD)).isEqualTo(stored);
+    /** Tag 47 has the same values, and then the time of the newest trimmed message. */
+    @Test
+    void decodesAndEncodesATrimWithItsTime() {
+        String golden = "01c1843d80d095ffbc31b90ac0f9060001" + "2f" + "a0f736" + "e807" + "f0a204" + "80d095ffbc31";
+        Trimmed trim = new Trimmed(900_000, 1_000, 70_000, 1_700_000_000_000L);
+
+        assertStoredAs(golden, new EntryHead(1_000_001, 1_700_000_000_000L, 1_337, 113_856, List.of(), List.of(trim)));
+    }
+
+    private static void assertStoredAs(String golden, EntryHead head) {
+        byte[] content = HexFormat.of().parseHex(golden);
+        int checksum = EntryCodec.crc32c(content, 0, content.length);
+        byte[] stored = HexFormat.of().parseHex(golden + HexFormat.of().toHexDigits(checksum));
+
+        assertThat(EntryCodec.decode(stored)).isEqualTo(head);
+        assertThat(EntryCodec.encode(head)).isEqualTo(stored);
     }
 }

@@ -91,7 +91,7 @@ class MetricsDocumentTest {
         metrics.registerReplayLogs(sink -> sink.accept(
                 "default",
                 new ReplayLogMetrics(
-                        new ReplayLogStatus(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0),
+                        new ReplayLogStatus(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0),
                         1_000_000,
                         new Retention.LogReach(0, 0, Retention.Limit.NONE))));
         metrics.registerOldestMessages(

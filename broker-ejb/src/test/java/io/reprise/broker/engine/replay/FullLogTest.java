@@ -2,6 +2,7 @@ package io.reprise.broker.engine.replay;
 
 import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.InMemoryCluster;
 import io.reprise.broker.engine.fixture.ReplayLogs;
@@ -79,10 +80,30 @@ class FullLogTest extends ReplayFixture {
     }
 
     @Test
-    void aTrimmedTimeMovesToo() {
-        startWithSendsBeforeTheFirstBatch(ReplayRequest.from(new ReplayStart.FromTime(broker.clock.instant())), 600);
+    void aTrimmedTimeMovesIfItAcceptsAGap() {
+        startWithSendsBeforeTheFirstBatch(
+                ReplayRequest.from(new ReplayStart.FromTime(broker.clock.instant(), true)), 600);
 
         assertReplaysFrom(601);
+    }
+
+    @Test
+    void aWholeRangeFailsRatherThanMove() {
+        broker.clock.advance(Duration.ofSeconds(1));
+        week.send(4_500);
+
+        startWithSendsBeforeTheFirstBatch(ReplayRequest.from(new ReplayStart.FromTime(broker.clock.instant())), 600);
+
+        assertThat(status().lastFailure()).isEqualTo(ReplayFailure.MESSAGE_UNAVAILABLE);
+    }
+
+    @Test
+    void aTimeThatTheQuotaHasTrimmedIsRefusedBesideASender() {
+        ReplayRequest request = ReplayRequest.from(new ReplayStart.FromTime(broker.clock.instant()));
+        week.sendLive(300);
+
+        assertThatThrownBy(() -> start(request)).hasMessageContaining("reaches back only to");
+        assertThat(status().startCount()).isZero();
     }
 
     @Test

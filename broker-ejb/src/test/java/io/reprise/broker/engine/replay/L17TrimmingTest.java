@@ -99,7 +99,7 @@ class L17TrimmingTest {
 
         EntryHead tenth = broker.entriesFrom(broker.lastCommitNo()).get(0);
         assertThat(tenth.messages()).hasSize(1);
-        assertThat(tenth.effects()).contains(new Trimmed(lastId() - 9, 1, 100_000));
+        assertThat(tenth.effects()).contains(new Trimmed(lastId() - 9, 1, 100_000, broker.clock.millis()));
         for (int i = 0; i < 100; i++) {
             publish(30_000 + 7_000 * (i % 5)).orThrow();
             assertThat(log().usageBytes()).isLessThanOrEqualTo(THRESHOLD_BYTES);

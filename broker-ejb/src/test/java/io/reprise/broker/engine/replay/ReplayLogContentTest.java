@@ -79,7 +79,8 @@ class ReplayLogContentTest {
     void statusReflectsPublishesAndTrimsImmediately() {
         new ReplayLogFixture(broker).create(1);
         long created = broker.administration.replayLogView().orElseThrow().createdMillis();
-        assertThat(log().status()).isEqualTo(new ReplayLogStatus(0, 0, 0, 0, 0, 0, created, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+        assertThat(log().status())
+                .isEqualTo(new ReplayLogStatus(0, 0, 0, 0, 0, 0, created, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
         for (int i = 0; i < 3; i++) {
             broker.clock.advance(Duration.ofMillis(10));
             broker.publish("t", "m" + i).orThrow();
@@ -89,7 +90,8 @@ class ReplayLogContentTest {
 
         long now = broker.clock.millis();
         assertThat(log().status())
-                .isEqualTo(new ReplayLogStatus(6, 2, 2, now - 10, 3, now, created, 3, 1, 1, 3, 1, 9, 3, 9, 3));
+                .isEqualTo(
+                        new ReplayLogStatus(6, 2, 2, now - 10, 3, now, created, 3, 1, 1, 3, 1, 9, 3, 9, 3, now - 19));
     }
 
     private ReplicationGroupMsgId id(long msgId) {

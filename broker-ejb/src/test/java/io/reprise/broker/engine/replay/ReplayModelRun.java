@@ -366,7 +366,7 @@ final class ReplayModelRun extends ReplayModelFixture {
                 from = new ReplayStart.AfterMessage(id(at.msgId()));
                 fromMsgId = at.msgId();
             } else if (at.spooledMillis() <= now()) {
-                from = new ReplayStart.FromTime(Instant.ofEpochMilli(at.spooledMillis()));
+                from = new ReplayStart.FromTime(Instant.ofEpochMilli(at.spooledMillis()), true);
                 fromMsgId = log.stream()
                                 .filter(each -> each.spooledMillis() >= at.spooledMillis())
                                 .findFirst()

@@ -92,14 +92,15 @@ class ReplayStartTest extends ReplayFixture {
     @Test
     void aStartIsRefusedIfItsMessageIsTrimmedFirst() {
         ReplayRequest request = ReplayRequest.from(new ReplayStart.AfterMessage(publish("t/a")));
-        ReplicationGroupMsgId next = publish("t/b");
+        publish("t/b");
+        ReplicationGroupMsgId next = publish("t/c");
 
         Faults.race(
                 broker,
                 () -> broker.administration.replayLog().trimBefore(next),
                 () -> assertFails(ErrorCode.REPLAY_START_MESSAGE_UNAVAILABLE, () -> start(request), "no longer"));
 
-        assertThat(broker.spooled("q")).isEqualTo(2);
+        assertThat(broker.spooled("q")).isEqualTo(3);
     }
 
     @Test

@@ -122,8 +122,13 @@ final class Ledger {
     }
 
     List<ConfirmedMessage> logged() {
+        return loggedAfter(trimmedThroughMsgId);
+    }
+
+    /** Includes the messages that have been trimmed. */
+    List<ConfirmedMessage> loggedAfter(long msgId) {
         return Stream.concat(confirmed.stream(), promoted.stream())
-                .filter(sent -> sent.msgId() > trimmedThroughMsgId && sent.logged())
+                .filter(sent -> sent.msgId() > msgId && sent.logged())
                 .sorted(Comparator.comparingLong(ConfirmedMessage::msgId))
                 .toList();
     }

@@ -56,6 +56,7 @@ final class StepCatalog {
             new Kind("replay", 3, ConsumedSteps.ReplaySincePoint::draw),
             new Kind("replay", 2, ConsumedSteps.ReplayPeriod::draw),
             new Kind("trimming", 1, ReplaySteps.Trim::draw),
+            new Kind("trimming", 2, ReplayFromTime::draw),
             new Kind("trimming", 1, ReplaySteps.ReplayFullLog::draw),
             new Kind("trimming", 1, ReplaySteps.LimitAge::draw),
             new Kind("trimming", 1, ReplaySteps.SetLogging::draw),

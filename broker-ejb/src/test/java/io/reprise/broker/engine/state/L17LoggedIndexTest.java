@@ -86,7 +86,8 @@ class L17LoggedIndexTest {
         Cut cut = log.olderThan(timeOf(1_234_567));
         index.trim(cut.throughMsgId(), cut.messages(), cut.sizeBytes());
 
-        assertThat(cut).isEqualTo(new Cut(firstIdOf(1_234_567) - 1, 1_234_567L * 5, 1_234_567L * 500));
+        assertThat(cut)
+                .isEqualTo(new Cut(firstIdOf(1_234_567) - 1, timeOf(1_234_566), 1_234_567L * 5, 1_234_567L * 500));
         assertThat(log.oldestMsgId()).isEqualTo(firstIdOf(1_234_567));
         assertThat(inFewSteps(() -> log.firstMsgIdAtOrAfter(0))).isEqualTo(firstIdOf(1_234_567));
         releaseAll();
@@ -115,7 +116,7 @@ class L17LoggedIndexTest {
         assertThat(log.oldestMsgId()).isEqualTo(firstIdOf(entries - 10));
         assertThat(log.count(0, Long.MAX_VALUE)).isEqualTo(50);
         assertThat(log.entriesBelow(Long.MAX_VALUE, 100)).hasSize(10);
-        assertThat(log.oldest(1)).isEqualTo(new Cut(firstIdOf(entries - 9) - 1, 5, 500));
+        assertThat(log.oldest(1)).isEqualTo(new Cut(firstIdOf(entries - 9) - 1, timeOf(entries - 10), 5, 500));
         assertThat(index.firstReferenced(0)).hasValue(entries - 9);
         releaseAll();
         assertThat(index.unreferenced(Long.MAX_VALUE, entries)).hasSize(entries - 10);

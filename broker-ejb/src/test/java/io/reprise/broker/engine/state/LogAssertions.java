@@ -122,6 +122,7 @@ final class LogAssertions {
             }
             cut = new Cut(
                     entry.lastMsgId(),
+                    requireNonNull(timesOfEntries.get(entry.commitNo())),
                     cut.messages() + entry.messages(),
                     cut.sizeBytes() + requireNonNull(bytesOfEntries.get(entry.commitNo())));
         }

@@ -179,7 +179,7 @@ class RecoveryTest {
 
     @Test
     void rejectsALogThatEndsBeforeTheCheckpoint() {
-        write(new Checkpoint(VpnStateFixture.VPN, 1_000, 1_000, 0, 0, 1, 0, 0, 0, 0, 0, 0));
+        write(new Checkpoint(VpnStateFixture.VPN, 1_000, 1_000, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0));
 
         assertCorruptCheckpoint("1000");
     }
@@ -187,7 +187,7 @@ class RecoveryTest {
     @Test
     void rejectsACorruptBacklogRow() {
         write(
-                new Checkpoint(VpnStateFixture.VPN, 1, 1, 0, 0, 1, 0, 0, 0, 0, 0, 0),
+                new Checkpoint(VpnStateFixture.VPN, 1, 1, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0),
                 new BacklogRow(VpnStateFixture.VPN, QUEUE, 1, 4, 77, 1, 0, 5, 5, new byte[] {1, 2, 3}));
 
         assertCorruptCheckpoint("77");
@@ -246,7 +246,7 @@ class RecoveryTest {
     void rejectsACorruptIndexBlockWhoseEntryIsCorruptToo() {
         fixture.store().flipHeadBit(1);
         write(
-                new Checkpoint(VpnStateFixture.VPN, 1, 1, 0, 0, 1, 0, 0, 0, 0, 0, 0),
+                new Checkpoint(VpnStateFixture.VPN, 1, 1, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0),
                 new EntryBlock(VpnStateFixture.VPN, 0, new byte[] {1, 0}));
 
         assertCorruptCheckpoint("log entry 1 is damaged too");

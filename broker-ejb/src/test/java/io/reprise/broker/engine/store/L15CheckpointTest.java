@@ -72,7 +72,7 @@ class L15CheckpointTest {
                 new PreparedBranch(vpn, -1, BYTES, new byte[0], 1, 2, new byte[300_000]),
                 new EntryBlock(vpn, 1, BYTES));
 
-        Checkpoint header = new Checkpoint(vpn, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
+        Checkpoint header = new Checkpoint(vpn, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12);
         store.writeCheckpoint(new CheckpointBatch(header, written, List.of(), List.of(), List.of()));
 
         List<Object> loaded = new ArrayList<>();

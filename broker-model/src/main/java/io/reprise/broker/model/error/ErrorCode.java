@@ -275,7 +275,7 @@ public enum ErrorCode {
             SempStatus.NOT_ALLOWED,
             409,
             Retry.NO,
-            "The start time is in the future or before the replay log was created."),
+            "The start time is in the future or before the replay log was created, or later messages have been trimmed."),
     REPLAY_START_MESSAGE_UNAVAILABLE(
             "replay-start-message-unavailable",
             REPLAY,

@@ -46,6 +46,15 @@ public interface ReplayLog {
     @Forwarded(QUERY)
     long beforeTime(Instant time);
 
+    /**
+     * Returns the id to pass to {@link #after} to read from a start. Call it again after reading, to learn whether a trim came first.
+     *
+     * @throws io.reprise.broker.model.error.BrokerException {@code REPLAY_START_TIME_NOT_AVAILABLE} or {@code
+     *     REPLAY_START_MESSAGE_UNAVAILABLE} if messages after the start have been trimmed, unless it accepts that
+     */
+    @Forwarded(QUERY)
+    long beforeStart(ReplayStart start);
+
     /** Counts the messages received at or after {@code from} and before {@code to}, without reading the database. */
     @Forwarded(QUERY)
     long count(Instant from, Instant to);

@@ -20,6 +20,7 @@ package io.reprise.broker.model.replay;
  * @param trimmedBytes bytes trimmed since the broker started
  * @param loggedBytesLastMinute bytes added in the last minute
  * @param trimmedBytesLastMinute bytes trimmed in the last minute
+ * @param trimmedBeforeMillis the time from which the log is whole; 0 if it has never been trimmed
  */
 public record ReplayLogStatus(
         long usageBytes,
@@ -37,4 +38,5 @@ public record ReplayLogStatus(
         long loggedBytes,
         long trimmedBytes,
         long loggedBytesLastMinute,
-        long trimmedBytesLastMinute) {}
+        long trimmedBytesLastMinute,
+        long trimmedBeforeMillis) {}

@@ -35,8 +35,8 @@ public record ReplayPreview(
         List<String> brokenRestorePoints,
         long replacedMsgs) {
 
-    /** Whether the start needs {@link ConsumedPeriod#acceptGap}. */
+    /** Whether the start needs {@link ReplayStart#acceptGap} or {@link ConsumedPeriod#acceptGap}. */
     public boolean hasGap() {
-        return missingMsgs > 0 || unrecordedBeforeMillis != 0 || !lostWork.isEmpty();
+        return range.hasGap() || missingMsgs > 0 || unrecordedBeforeMillis != 0 || !lostWork.isEmpty();
     }
 }

@@ -29,9 +29,9 @@ public record ReplayStartCheck(String description, ReplayLogView log) {
         return check;
     }
 
-    /** Throws {@code REPLAY_START_TIME_NOT_AVAILABLE} for a time before the log's creation, or in the future. */
-    public void requireTime(Instant time, Instant now) {
-        if (time.toEpochMilli() < log.createdMillis() || time.toEpochMilli() > now.toEpochMilli()) {
+    /** Throws {@code REPLAY_START_TIME_NOT_AVAILABLE} for a time in the future, or before the log's creation unless a gap is allowed. */
+    public void requireTime(Instant time, Instant now, boolean allowsGap) {
+        if ((!allowsGap && time.toEpochMilli() < log.createdMillis()) || time.toEpochMilli() > now.toEpochMilli()) {
             throw BrokerException.refused(
                     ErrorCode.REPLAY_START_TIME_NOT_AVAILABLE,
                     description + " from a time",

@@ -24,6 +24,8 @@ public class Checkpoint extends CheckpointRow {
 
     private long trimmedThroughMsgId;
 
+    private long trimmedThroughTime;
+
     private long trimmedCount;
 
     private long trimmedBytes;
@@ -45,6 +47,7 @@ public class Checkpoint extends CheckpointRow {
             long loggedCount,
             long loggedBytes,
             long trimmedThroughMsgId,
+            long trimmedThroughTime,
             long trimmedCount,
             long trimmedBytes,
             long newestLoggedMsgId) {
@@ -56,6 +59,7 @@ public class Checkpoint extends CheckpointRow {
         this.loggedCount = loggedCount;
         this.loggedBytes = loggedBytes;
         this.trimmedThroughMsgId = trimmedThroughMsgId;
+        this.trimmedThroughTime = trimmedThroughTime;
         this.trimmedCount = trimmedCount;
         this.trimmedBytes = trimmedBytes;
         this.newestLoggedMsgId = newestLoggedMsgId;
@@ -94,6 +98,11 @@ public class Checkpoint extends CheckpointRow {
     /** Returns the replay log's low-water mark. Messages up to and including this id have been trimmed. */
     public long trimmedThroughMsgId() {
         return trimmedThroughMsgId;
+    }
+
+    /** Returns when the newest trimmed message was stored, in epoch milliseconds; 0 if that is not recorded. */
+    public long trimmedThroughTime() {
+        return trimmedThroughTime;
     }
 
     /** Returns the number of messages ever trimmed from the replay log. */

@@ -350,7 +350,7 @@ final class ActionOperations {
                 .text("restorePoint", "Replays what the endpoint has acknowledged since this restore point.")
                 .flag(
                         "acceptGap",
-                        "Starts even if consumed messages are not in the log, or the period is not fully recorded.")
+                        "Starts even if the log lacks messages after the start, or consumed ones, or the period is not fully recorded.")
                 .flag(
                         "parallel",
                         "Lets beans process consumed messages in several sessions at once, which can change their order.")
@@ -373,6 +373,9 @@ final class ActionOperations {
                 .number("firstMsgId", "The first message of the range.")
                 .number("lastMsgId", "The last message of the range.")
                 .number("loggedMsgCount", "Logged messages in the range.")
+                .number(
+                        "trimmedBeforeTime",
+                        "The time from which the log is whole, in Unix seconds, if messages after the start have been trimmed; otherwise 0.")
                 .number("ratePerSecond", "As requested.")
                 .flag("dryRun", "As requested.")
                 .number("matchingMsgCount", "With dryRun: how many would be replayed.")

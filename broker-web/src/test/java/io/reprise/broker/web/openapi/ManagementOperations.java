@@ -3,6 +3,7 @@ package io.reprise.broker.web.openapi;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.web.security.Roles;
 import io.swagger.v3.oas.models.media.ArraySchema;
+import io.swagger.v3.oas.models.media.BooleanSchema;
 import io.swagger.v3.oas.models.media.IntegerSchema;
 import io.swagger.v3.oas.models.media.Schema;
 import java.util.List;
@@ -275,6 +276,10 @@ final class ManagementOperations {
                                 Parameters.query("afterMsg", Parameters.text(), "Starts after this message id."),
                                 Parameters.query("toTime", Parameters.text(), "The end, as for a replay."),
                                 Parameters.query("toMsg", Parameters.text(), "Ends with this message id."),
+                                Parameters.query(
+                                        "acceptGap",
+                                        new BooleanSchema(),
+                                        "Exports the rest if messages after the start have been trimmed."),
                                 Parameters.query(
                                         "topic",
                                         new ArraySchema().items(Parameters.text()),

@@ -26,7 +26,7 @@ public final class ConsumedOptions {
             description = "Replay what was acknowledged since this restore point. Keeps the backlog.")
     private @Nullable String restorePoint;
 
-    @Option(names = "--accept-gap", description = "Start even if some consumed messages cannot be replayed.")
+    @Option(names = "--accept-gap", description = "Start even if the log lacks some of the requested messages.")
     private boolean acceptGap;
 
     @Option(
@@ -58,7 +58,7 @@ public final class ConsumedOptions {
 
     /** Fails before the user is asked to confirm a start that the broker would refuse. */
     void requireNoGap(JsonObject plan) {
-        if (hasPeriod() && !acceptGap && plan.getBoolean("hasGap")) {
+        if (!acceptGap && plan.getBoolean("hasGap", false)) {
             throw ExitCode.FAILED.failure(Fields.text(plan, "summary") + " Add --accept-gap to start it anyway.");
         }
     }

@@ -148,6 +148,15 @@ public record LogCommands(Session session) {
         return Fields.text(Fields.child(envelope, "data"), "trimmedMsgCount");
     }
 
+    /** Says how far back the log reaches, if a log or a replay's range reports a trim. */
+    static void noteTrim(Session session, JsonObject row) {
+        if (Fields.number(row, "trimmedBeforeTime") != 0) {
+            session.terminal()
+                    .note("The log has been trimmed, and reaches back only to " + Fields.time(row, "trimmedBeforeTime")
+                            + ".");
+        }
+    }
+
     /** Returns the VPN's replay log, or fails if it has none. */
     public static JsonObject require(Session session) {
         return session.semp().list("/replayLogs").stream()

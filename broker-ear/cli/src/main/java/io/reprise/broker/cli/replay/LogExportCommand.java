@@ -34,6 +34,9 @@ public final class LogExportCommand implements Runnable {
     @Option(names = "--to", paramLabel = "POSITION", description = "Default: the end of the log.")
     private @Nullable LogPosition to;
 
+    @Option(names = "--accept-gap", description = "Export even if messages after the start have been trimmed.")
+    private boolean acceptGap;
+
     @Option(names = "--topic", paramLabel = "FILTER", description = "Export only matching topics. Repeatable.")
     private List<String> filters = new ArrayList<>();
 
@@ -100,6 +103,9 @@ public final class LogExportCommand implements Runnable {
             out.accept(line);
             exported += MessageLineWriter.isBodyPart(line) ? 0 : 1;
         });
+        if (from == null || acceptGap) {
+            LogCommands.noteTrim(session, LogCommands.require(session));
+        }
     }
 
     private String query() {
@@ -111,6 +117,9 @@ public final class LogExportCommand implements Runnable {
         }
         if (to != null) {
             add.accept(to.as("toTime", "toMsg"));
+        }
+        if (acceptGap) {
+            add.accept(Map.of("acceptGap", true));
         }
         filters.forEach(filter -> add.accept(Map.of("topic", filter)));
         return query.toString();

@@ -95,6 +95,7 @@ public record ReplayCommands(Session session) {
                             + Fields.messages(plan, "replacedMsgCount") + " of it that nobody has consumed.");
         }
         JsonObject started = session.semp().action(Semp.queue(queue) + "/startReplay", request);
+        LogCommands.noteTrim(session, started);
         if (wait) {
             JsonObject end = awaitEnd(queue, Fields.number(plan, "matchingMsgCount"));
             session.print(end, "Replayed " + Fields.messages(end, "replayedTxMsgCount") + " to " + queue + ".");
@@ -112,7 +113,7 @@ public record ReplayCommands(Session session) {
         }
     }
 
-    /** Makes a dry run. If the requested start is before the log's creation, which the broker rejects, removes it from the request. */
+    /** Makes a dry run. If the requested start is before the log's creation, which the broker rejects, moves it there. */
     private JsonObject plan(String queue, Map<String, Object> request, @Nullable Duration age) {
         Map<String, Object> dryRun = new HashMap<>(request);
         dryRun.put("dryRun", true);
@@ -126,7 +127,7 @@ public record ReplayCommands(Session session) {
             if (Instant.now().getEpochSecond() - Fields.number(log, "createdTime") > age.toSeconds()) {
                 throw rejected;
             }
-            request.remove("fromTime");
+            request.put("fromTime", Fields.number(log, "createdTime"));
             JsonObject plan = plan(queue, request, null);
             session.terminal()
                     .note("The log was created at " + Fields.time(log, "createdTime")

@@ -25,6 +25,17 @@ class ConsumedOptionsTest {
     }
 
     @Test
+    void aTrimmedAgeStopsTheCommandUnlessItIsAccepted() {
+        assertThat(broker.run(1, "replay start q --from 3d")).contains("--accept-gap");
+
+        broker.run(0, "replay start q --from 3d --accept-gap");
+
+        assertThat(broker.requests().get(2).body())
+                .contains("\"acceptGap\":true")
+                .doesNotContain("dryRun");
+    }
+
+    @Test
     void anAcceptedGapStartsTheReplayOfThePeriod() {
         broker.run(0, "replay start q --consumed-after 1h --consumed-before 1700000000 --accept-gap");
 

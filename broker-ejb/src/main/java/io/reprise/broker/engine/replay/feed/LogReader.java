@@ -244,6 +244,7 @@ public record LogReader(VpnStore store, EntryIndex index) {
                 ? whole
                 : new Cut(
                         throughMsgId,
+                        toTrim.get(toTrim.size() - 1).spooledTimeMillis(),
                         whole.messages() + toTrim.size(),
                         whole.sizeBytes()
                                 + toTrim.stream()

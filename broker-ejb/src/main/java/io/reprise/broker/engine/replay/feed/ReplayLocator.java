@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lastMsgId supplies the last assigned message id without blocking
  */
-public record ReplayLocator(LogReader log, long originBits, InstantSource clock, LongSupplier lastMsgId) {
+public record ReplayLocator(
+        LogReader log, long originBits, InstantSource clock, LongSupplier lastMsgId, Supplier<TrimmedPart> trimmed) {
 
     public static ReplayLocator of(VpnEpoch epoch) {
         VpnCore core = epoch.core();
@@ -38,11 +40,12 @@ public record ReplayLocator(LogReader log, long originBits, InstantSource clock,
                 new LogReader(core.store(), core.entries()),
                 epoch.originBits(),
                 core.clock(),
-                () -> core.summary().lastMsgId());
+                () -> core.summary().lastMsgId(),
+                () -> TrimmedPart.read(core));
     }
 
     /**
-     * Resolves a request to a range.
+     * Resolves a request to a range. Whether that is whole is for {@link TrimmedPart#requireWhole} to say afterwards.
      *
      * @param config the replay log's configuration; null if there is none
      * @param replayId the id of a client's request; empty for an administrator's
@@ -71,25 +74,12 @@ public record ReplayLocator(LogReader log, long originBits, InstantSource clock,
         request.consumed().ifPresent(period -> requireValid(description, request, period));
         ReplayScope scope = scope(description, endpoint, request);
         long throughMsgId = throughMsgId(description, request.to());
-        if (request.from() instanceof ReplayStart.AfterMessage after) {
-            long msgId = requireOwnId(description, after.id());
-            check.requireMessage(after.id(), log.isLogged(msgId));
-            return new ReplayPlan(
-                    endpoint.id(),
-                    replayId,
-                    msgId,
-                    OptionalLong.of(msgId),
-                    throughMsgId,
-                    request.ratePerSecond(),
-                    scope,
-                    byClient);
-        }
-        long fromMsgId = request.from() instanceof ReplayStart.FromTime from ? msgIdBefore(check, from.time()) : 0;
+        long fromMsgId = fromMsgId(check, request.from());
         return new ReplayPlan(
                 endpoint.id(),
                 replayId,
                 fromMsgId,
-                OptionalLong.empty(),
+                request.from().acceptGap() ? OptionalLong.empty() : OptionalLong.of(fromMsgId + 1),
                 throughMsgId,
                 request.ratePerSecond(),
                 scope,
@@ -181,9 +171,32 @@ public record ReplayLocator(LogReader log, long originBits, InstantSource clock,
         return ReplayStartCheck.requireOwnId(description, id, originBits);
     }
 
+    /** Validates a start, and returns the id that its range follows. */
+    private long fromMsgId(ReplayStartCheck check, ReplayStart start) {
+        if (start instanceof ReplayStart.FromTime from) {
+            check.requireTime(
+                    from.time(),
+                    clock.instant(),
+                    start.acceptGap() || trimmed.get().cuts(start));
+        } else if (start instanceof ReplayStart.AfterMessage after) {
+            long msgId = requireOwnId(check.description(), after.id());
+            boolean isLogged = log.isLogged(msgId);
+            TrimmedPart gone = trimmed.get();
+            check.requireMessage(after.id(), isLogged || gone.cuts(start) || gone.endsWith(msgId));
+        }
+        return msgIdBefore(check.description(), start);
+    }
+
+    /** Returns the id that a start's range follows. Throws {@code INVALID_PARAMETER} for an id of another VPN. */
+    public long msgIdBefore(String description, ReplayStart start) {
+        if (start instanceof ReplayStart.AfterMessage after) {
+            return requireOwnId(description, after.id());
+        }
+        return start instanceof ReplayStart.FromTime from ? msgIdBefore(from.time()) : 0;
+    }
+
     /** Returns the id before the first message that was spooled at or after the time. */
-    private long msgIdBefore(ReplayStartCheck check, Instant time) {
-        check.requireTime(time, clock.instant());
+    private long msgIdBefore(Instant time) {
         // Read the last id first, so that a message committed in between falls after it.
         long last = lastMsgId.getAsLong();
         long first = log.firstMsgIdAtOrAfter(time.toEpochMilli());

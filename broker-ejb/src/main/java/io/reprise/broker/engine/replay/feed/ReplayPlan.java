@@ -9,7 +9,7 @@ import java.util.OptionalLong;
  * @param endpointId the endpoint to replay to
  * @param replayId the id of a client's request; empty for an administrator's
  * @param fromMsgId the start of the range, exclusive
- * @param startMsgId a message at the start of the range that must still be in the log; empty if trimming may move the start
+ * @param startMsgId the first id of the range, which must not have been trimmed; empty if trimming may move the start
  * @param throughMsgId the end of the range, inclusive; the commit thread limits it to the last assigned id
  * @param ratePerSecond the maximum rate; 0 means unlimited
  * @param byClient whether someone other than an administrator asks, who must not get messages through a later divert

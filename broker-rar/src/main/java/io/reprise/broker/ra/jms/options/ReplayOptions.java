@@ -5,7 +5,6 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ReplayLocation;
-import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.model.replay.ReplayLogStatus;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
@@ -69,10 +68,11 @@ public record ReplayOptions(String text, ReplayLocation from, String id) {
             ReplayLogAdministration logs = broker.replay().logs(Caller.management(vpnName));
             ReplayStartCheck check = ReplayStartCheck.of(description, logs.replayLogView());
             ReplayStart start = from.start(clock);
+            logs.replayLog().beforeStart(start);
             if (start instanceof ReplayStart.FromTime at) {
-                check.requireTime(at.time(), clock.instant().plus(CLOCK_TOLERANCE));
+                check.requireTime(at.time(), clock.instant().plus(CLOCK_TOLERANCE), start.acceptGap());
             } else if (start instanceof ReplayStart.AfterMessage after) {
-                check.requireMessage(after.id(), mayHold(logs.replayLog(), description, after.id()));
+                check.requireMessage(after.id(), mayHaveLogged(logs.replayLog().status(), after.id()));
             }
         } catch (BrokerException e) {
             throw withOptions(e);
@@ -80,12 +80,10 @@ public record ReplayOptions(String text, ReplayLocation from, String id) {
     }
 
     /** Compares with the log's range, because its listings omit erased messages, after which a replay may start. */
-    private static boolean mayHold(ReplayLog log, String description, ReplicationGroupMsgId id) {
-        log.after(0, 1)
-                .forEach(oldest -> ReplayStartCheck.requireOwnId(
-                        description, id, oldest.id().origin()));
-        ReplayLogStatus status = log.status();
-        return id.msgId() >= status.oldestMsgId() && id.msgId() <= status.newestMsgId();
+    private static boolean mayHaveLogged(ReplayLogStatus log, ReplicationGroupMsgId id) {
+        return log.trimmedBeforeMillis() == 0
+                ? id.msgId() >= log.oldestMsgId() && id.msgId() <= log.newestMsgId()
+                : log.messages() == 0 || id.msgId() <= log.newestMsgId();
     }
 
     private BrokerException withOptions(BrokerException refusal) {

@@ -51,7 +51,7 @@ final class Replays {
         checkLast(endpoint);
         ReplayStart from = dice.percent(70)
                 ? new ReplayStart.Beginning()
-                : new ReplayStart.FromTime(Journal.CLOCK.instant().minusMillis(dice.below(500)));
+                : new ReplayStart.FromTime(Journal.CLOCK.instant().minusMillis(dice.below(500)), true);
         ReplayRequest request = new ReplayRequest(
                 from,
                 new ReplayEnd.WholeLog(),

@@ -5,8 +5,10 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.json.MessageLineWriter;
 import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.LoggedMessage;
 import io.reprise.broker.model.replay.ReplayLog;
+import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayTime;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
@@ -24,23 +26,24 @@ import java.util.Set;
 /**
  * A range of the replay log to export. It holds the {@link ExportHeadStart} in memory, and then one message at a time.
  *
- * @param afterMsgId the exclusive start
+ * @param afterMsgId the id that {@code start} was resolved to
  * @param throughMsgId the inclusive end
  * @param filters the topics to export; all if there are none
  */
-record LogExport(ReplayLog log, long afterMsgId, long throughMsgId, List<TopicFilter> filters) {
+record LogExport(ReplayLog log, ReplayStart start, long afterMsgId, long throughMsgId, List<TopicFilter> filters) {
     private static final String FROM_TIME = "fromTime";
     private static final String AFTER_MSG = "afterMsg";
     private static final String TO_TIME = "toTime";
     private static final String TO_MSG = "toMsg";
     private static final String TOPIC = "topic";
+    private static final String ACCEPT_GAP = "acceptGap";
     private static final int PAGE_SIZE = 1_000;
 
     /** The parameters mean the same as the fields of a replay request. A message id must have the prefix {@code origin}. */
     static LogExport read(MultivaluedMap<String, String> parameters, ReplayLog log, long origin, InstantSource clock) {
         Problems problems = new Problems();
         QueryParameters query = QueryParameters.read(
-                parameters, Set.of(FROM_TIME, AFTER_MSG, TO_TIME, TO_MSG, TOPIC), Set.of(TOPIC), problems);
+                parameters, Set.of(FROM_TIME, AFTER_MSG, TO_TIME, TO_MSG, TOPIC, ACCEPT_GAP), Set.of(TOPIC), problems);
         Optional<Instant> from = time(query, FROM_TIME, AFTER_MSG, clock, problems);
         Optional<Instant> to = time(query, TO_TIME, TO_MSG, clock, problems);
         Optional<Long> after = LoggedMessageListing.msgId(query, AFTER_MSG, origin, problems);
@@ -51,12 +54,18 @@ record LogExport(ReplayLog log, long afterMsgId, long throughMsgId, List<TopicFi
         }
         List<TopicFilter> filters = new ArrayList<>();
         query.all(TOPIC).forEach(text -> problems.check(() -> filters.add(TopicFilter.of(text))));
+        boolean acceptGap = query.oneOf(ACCEPT_GAP, problems, "true", "false")
+                .map(Boolean::parseBoolean)
+                .orElse(false);
         problems.throwIfAny();
+        ReplayStart start =
+                StartReplayBody.start(from, after.map(msgId -> new ReplicationGroupMsgId(origin, msgId)), acceptGap);
 
         long newest = log.status().newestMsgId();
         return new LogExport(
                 log,
-                after.or(() -> from.map(log::beforeTime)).orElse(0L),
+                start,
+                log.beforeStart(start),
                 Math.min(
                         newest,
                         through.or(() -> to.map(time -> log.beforeTime(time.plusMillis(1))))
@@ -79,10 +88,11 @@ record LogExport(ReplayLog log, long afterMsgId, long throughMsgId, List<TopicFi
                 ReplayTime.parse("parameter " + name, text).resolve(clock).plusMillis(endsWithWholeSecond ? 999 : 0));
     }
 
-    /** Throws if trimming overtakes the export and would leave a gap. Within the head start, it only moves the start. */
+    /** Throws if trimming overtakes the export and would leave a gap. Within the head start, it moves a start that accepts a gap. */
     void writeTo(MessageLineWriter out) throws IOException {
         ExportHeadStart lines = new ExportHeadStart(out);
         List<LoggedMessage> page = log.after(afterMsgId, PAGE_SIZE);
+        requireWhole();
         for (int index = 0; index < page.size() && page.get(index).msgId() <= throughMsgId; index++) {
             LoggedMessage logged = page.get(index);
             lines.pass();
@@ -118,7 +128,12 @@ record LogExport(ReplayLog log, long afterMsgId, long throughMsgId, List<TopicFi
                     ErrorCode.NOT_FOUND,
                     "message " + missing.msgId() + " was erased or lost before it could be exported");
         }
+        requireWhole();
         lines.restart(missing);
+    }
+
+    private void requireWhole() {
+        log.beforeStart(start);
     }
 
     private boolean matches(TopicName topic) {

@@ -65,6 +65,7 @@ public final class MonitorReplayLogs extends EngineResource {
                 .number("oldestMsgId", ReplayLogStatus::oldestMsgId)
                 .text("oldestReplicationGroupMsgId", status -> formatId(origin, status.oldestMsgId()))
                 .number("oldestSpooledTime", status -> status.oldestTimeMillis() / 1_000)
+                .number("trimmedBeforeTime", status -> (status.trimmedBeforeMillis() + 999) / 1_000)
                 .number("newestMsgId", ReplayLogStatus::newestMsgId)
                 .text("newestReplicationGroupMsgId", status -> formatId(origin, status.newestMsgId()))
                 .number("newestSpooledTime", status -> status.newestTimeMillis() / 1_000)

@@ -26,6 +26,7 @@ final class ReplayResponses {
         result.put("lastMsgId", range.lastMsgId());
         result.put("loggedMsgCount", range.loggedMsgs());
         result.put("ratePerSecond", (long) request.ratePerSecond());
+        result.put("trimmedBeforeTime", (range.trimmedBeforeMillis() + 999) / 1_000);
         result.put("dryRun", false);
         return result;
     }
@@ -75,6 +76,11 @@ final class ReplayResponses {
         }
         if (preview.removedNotLoggedMsgs() > 0) {
             text.append(" " + messages(preview.removedNotLoggedMsgs()) + " not in the log would be lost for good.");
+        }
+        if (preview.range().trimmedBeforeMillis() != 0) {
+            text.append(preview.range().hasGap() ? " Warning: messages after the start have" : " The log has");
+            text.append(" been trimmed, and " + (preview.range().hasGap() ? "the log " : "") + "reaches back only to "
+                    + Instant.ofEpochMilli(preview.range().trimmedBeforeMillis()) + ".");
         }
         if (preview.missingMsgs() > 0) {
             text.append(" Warning: the log lacks " + messages(preview.missingMsgs()) + " consumed in this period.");

@@ -13,7 +13,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** The body of a {@code startReplay} request. A dry run previews the replay without starting it. */
 record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> logName) {
@@ -62,7 +61,12 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
         // A replay of a few messages must not discard all others unless the caller asks for that.
         boolean keepBacklog = fields.flag(KEEP_BACKLOG).orElse(!selector.isBlank() || consumed.isPresent());
         ReplayRequest request = new ReplayRequest(
-                start(from, after), end(toTime, toMsg), rate(fields), selector, keepBacklog, consumed);
+                start(from, after, consumed.isEmpty() && fields.flag(ACCEPT_GAP).orElse(false)),
+                end(toTime, toMsg),
+                rate(fields),
+                selector,
+                keepBacklog,
+                consumed);
         boolean dryRun = fields.flag(DRY_RUN).orElse(false);
         Optional<String> logName = fields.text(LOG_NAME, "the name of the VPN's replay log");
         fields.problems().throwIfAny();
@@ -97,13 +101,13 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
                     fields.text(RESTORE_POINT, "the name of a restore point").orElse(""),
                     fields.flag(PARALLEL).orElse(false)));
         }
-        Stream.of(ACCEPT_GAP, PARALLEL)
-                .filter(option -> fields.flag(option).orElse(false))
-                .forEach(option -> fields.problems()
-                        .addInvalid(
-                                option,
-                                "true",
-                                "only with " + CONSUMED_AFTER + ", " + CONSUMED_BEFORE + " or " + RESTORE_POINT));
+        if (fields.flag(PARALLEL).orElse(false)) {
+            fields.problems()
+                    .addInvalid(
+                            PARALLEL,
+                            "true",
+                            "only with " + CONSUMED_AFTER + ", " + CONSUMED_BEFORE + " or " + RESTORE_POINT);
+        }
         return Optional.empty();
     }
 
@@ -113,9 +117,9 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
                 .intValue();
     }
 
-    private static ReplayStart start(Optional<Instant> from, Optional<ReplicationGroupMsgId> after) {
-        return after.<ReplayStart>map(ReplayStart.AfterMessage::new)
-                .or(() -> from.map(ReplayStart.FromTime::new))
+    static ReplayStart start(Optional<Instant> from, Optional<ReplicationGroupMsgId> after, boolean acceptGap) {
+        return after.<ReplayStart>map(id -> new ReplayStart.AfterMessage(id, acceptGap))
+                .or(() -> from.map(time -> new ReplayStart.FromTime(time, acceptGap)))
                 .orElseGet(ReplayStart.Beginning::new);
     }
 

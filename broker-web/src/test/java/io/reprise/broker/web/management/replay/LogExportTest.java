@@ -71,6 +71,25 @@ class LogExportTest {
                 .contains(cause);
     }
 
+    @ParameterizedTest
+    @CsvSource({"fromTime=-PT20S", "fromTime=-PT9H", "afterMsg=ID1"})
+    void aTrimmedStartNeedsAcceptGap(String start) {
+        trimAllButTheLast();
+
+        assertThat(server.as("admin").get(EXPORT + withIds(start)).sempDescription())
+                .contains("reaches back only to 2023-11-14T22:13:30.124Z", "acceptGap");
+        assertThat(bodies(withIds(start) + "&acceptGap=true")).containsExactly("c");
+        assertThat(bodies(withIds("afterMsg=ID2"))).containsExactly("c");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"after", "message"})
+    void aTrimDuringTheExportNeverMovesANamedStart(String call) {
+        server.engine().beforeNext(ReplayLog.class, call, this::trimAllButTheLast);
+
+        assertThatThrownBy(() -> bodies("fromTime=-PT9H")).hasStackTraceContaining("IOException");
+    }
+
     @Test
     void exportsEveryMessageOnceAcrossPages() {
         List<String> numbers = IntStream.range(0, 2_100).mapToObj(n -> "" + n).toList();

@@ -242,7 +242,7 @@ class LoggedMessagesTest {
                         "status",
                         call -> new ReplayLogStatus(
                                 2500, 24, 10, 1_000_000, 250, 1_024_000, 1_000_000, 25, 1, 3, 60, 6, 4_000, 900, 600,
-                                61));
+                                61, 999_001));
         TestResponse answer = server.as("monitor").get(LOG);
 
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
@@ -252,7 +252,7 @@ class LoggedMessagesTest {
                                 "{\"msgVpnName\":\"default\",\"replayLogName\":\"all\",\"ingressEnabled\":true,"
                                         + "\"egressEnabled\":false,\"maxSpoolUsage\":5,\"topicFilterEnabled\":true,\"maxMsgAge\":0,"
                                         + "\"createdTime\":1000,\"spoolUsageBytes\":2500,\"msgSpoolUsage\":2500,\"spooledMsgCount\":24,\"oldestMsgId\":10,"
-                                        + "\"oldestReplicationGroupMsgId\":\"RMID(10)\",\"oldestSpooledTime\":1000,\"newestMsgId\":250,"
+                                        + "\"oldestReplicationGroupMsgId\":\"RMID(10)\",\"oldestSpooledTime\":1000,\"trimmedBeforeTime\":1000,\"newestMsgId\":250,"
                                         + "\"newestReplicationGroupMsgId\":\"RMID(250)\","
                                         + "\"newestSpooledTime\":1024,\"loggedMsgs\":25,\"trimmedMsgs\":1,"
                                         + "\"discardReplayLogOverQuota\":3,\"loggedMsgsLastMinute\":60,\"trimmedMsgsLastMinute\":6,"

@@ -167,7 +167,7 @@ class ReplayActionsTest {
                 "{'consumedAfter':1800000000} | future",
                 "{'consumedAfter':''} | consumedAfter",
                 "{'consumedAfter':null} | consumedAfter",
-                "{'acceptGap':true} | acceptGap"
+                "{'parallel':true} | parallel"
             })
     void rejectsAnAmbiguousConsumedPeriod(String json, String cause) {
         TestResponse answer = putAction("operator", QUEUE + "/startReplay", json);
