@@ -107,7 +107,7 @@ public final class AheadLoad {
                     .pollDelay(Duration.ZERO)
                     .until(() -> client.statistic(kind.queue(), "txUnackedMsgCount") >= held.size());
             // After a refused commit, one session's messages return uncounted.
-            recorded.put(kind, kind.asksToRunAhead() ? Set.of() : held);
+            recorded.put(kind, kind.sessions == 1 && kind.asksToRunAhead() ? Set.of() : held);
         }
         send(kind -> 1, 0); // its log entry has the marks of those calls
     }

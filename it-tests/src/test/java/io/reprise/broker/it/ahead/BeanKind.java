@@ -33,7 +33,7 @@ enum BeanKind {
 
     /** Whether it sets {@code maxUnconfirmedMessages}. The others have the default. */
     boolean asksToRunAhead() {
-        return sessions == 1 && maxAhead > 0;
+        return (sessions == 1 || !transacted) && maxAhead > 0;
     }
 
     /** How many messages one node's bean can have received beyond those whose commits are stored. */

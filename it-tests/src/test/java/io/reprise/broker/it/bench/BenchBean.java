@@ -22,6 +22,7 @@ enum BenchBean {
     SINGLE_NO_TX(CountingBean.class, 1, 1),
     AHEAD(CountingBean.class, 1, 1),
     AHEAD_NO_TX(CountingBean.class, 1, 1),
+    AHEAD_PARALLEL(CountingBean.class),
     DEFAULT(CountingBean.class),
     DEFAULT_NO_TX(CountingBean.class),
     DEFAULT_LATENCY(TimingBean.class),
@@ -60,7 +61,8 @@ enum BenchBean {
     }
 
     boolean isTransacted() {
-        return !Set.of(DUPS_OK, SINGLE_NO_TX, AHEAD_NO_TX, DEFAULT_NO_TX).contains(this);
+        return !Set.of(DUPS_OK, SINGLE_NO_TX, AHEAD_NO_TX, AHEAD_PARALLEL, DEFAULT_NO_TX)
+                .contains(this);
     }
 
     String queue() {
@@ -77,7 +79,7 @@ enum BenchBean {
         if (!hasDefaultSessions()) {
             properties.put(peer.sessionsProperty(), String.valueOf(sessions));
         }
-        if ((this == AHEAD || this == AHEAD_NO_TX) && peer == Peer.REPRISE) {
+        if (Set.of(AHEAD, AHEAD_NO_TX, AHEAD_PARALLEL).contains(this) && peer == Peer.REPRISE) {
             properties.put("maxUnconfirmedMessages", "256");
         }
         if (peer == Peer.REPRISE) {

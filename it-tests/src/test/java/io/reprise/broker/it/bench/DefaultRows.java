@@ -21,6 +21,10 @@ final class DefaultRows {
                         "Backlog of non-persistent messages, transacted bean",
                         Traffic.to(BenchBean.DEFAULT).nonPersistent()),
                 backlog("default-backlog-no-tx", "bean without a transaction", BenchBean.DEFAULT_NO_TX),
+                backlog(
+                        "ahead-no-tx",
+                        "bean without a transaction; opt-in unconfirmed messages",
+                        BenchBean.AHEAD_PARALLEL),
                 backlog("default-single", "transacted bean, 1 session", BenchBean.SINGLE),
                 backlog("default-single-no-tx", "bean without a transaction, 1 session", BenchBean.SINGLE_NO_TX),
                 backlog("ahead-single", "transacted bean, 1 session; opt-in unconfirmed messages", BenchBean.AHEAD),

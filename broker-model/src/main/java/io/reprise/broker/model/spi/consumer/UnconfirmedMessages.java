@@ -4,7 +4,7 @@ package io.reprise.broker.model.spi.consumer;
 public final class UnconfirmedMessages {
     public static final String PROPERTY = "maxUnconfirmedMessages";
 
-    /** The default for a bean with several sessions. */
+    /** The default for a transacted bean with several sessions. */
     public static final int DEFAULT_LIMIT = 256;
 
     private UnconfirmedMessages() {}

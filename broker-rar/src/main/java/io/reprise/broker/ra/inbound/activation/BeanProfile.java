@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param usedResources those that its transactions have used so far
  * @param unknownExceptions the outage and reject exceptions that it cannot load
  * @param waiting present if it has lately spent most of its time waiting for commits
- * @param hasReceived whether it has had a message since its activation
+ * @param transacted whether it has a container-managed transaction
  */
 public record BeanProfile(
         String activation,
@@ -28,7 +28,7 @@ public record BeanProfile(
         UsedResources usedResources,
         List<String> unknownExceptions,
         Optional<CommitTimes.Waiting> waiting,
-        boolean hasReceived) {
+        boolean transacted) {
     public String className() {
         return classNameOf(activation);
     }

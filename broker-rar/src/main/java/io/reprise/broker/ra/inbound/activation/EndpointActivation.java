@@ -231,7 +231,7 @@ public final class EndpointActivation implements Activation, ManagedActivation, 
                 calls.usedResources(),
                 presenters.unknownToBean(settings.pause().namedExceptions()),
                 presenters.commitTimes().mostlyWaiting(),
-                counters.delivered() + counters.failed() > 0);
+                presenters.isTransacted());
     }
 
     /** Returns how the bean writes a durable subscription; empty unless it has that name, topic and selector. */
@@ -293,9 +293,7 @@ public final class EndpointActivation implements Activation, ManagedActivation, 
 
         /** A last attempt waits for its commit [ADR 57], and with a limit of 1 every attempt is the last. */
         private int maxUnconfirmedMessages() {
-            return endpoint.allowsOneAttempt()
-                    ? 0
-                    : settings.delivery().unconfirmed().maxMessages();
+            return endpoint.allowsOneAttempt() ? 0 : settings.delivery().maxUnconfirmed(presenters.isTransacted());
         }
 
         private List<BoundBean> partners(Activations all) {

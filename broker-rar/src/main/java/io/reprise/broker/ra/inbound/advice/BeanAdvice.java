@@ -12,7 +12,6 @@ import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.inbound.activation.BeanProfile;
 import io.reprise.broker.ra.inbound.activation.EndpointActivation;
 import io.reprise.broker.ra.inbound.ahead.CommitTimes;
-import io.reprise.broker.ra.inbound.destination.DestinationResolver;
 import io.reprise.broker.ra.inbound.destination.ResolvedDestination;
 import io.reprise.broker.ra.inbound.settings.ActivationProperty;
 import io.reprise.broker.ra.inbound.settings.ActivationSettings;
@@ -62,10 +61,7 @@ public final class BeanAdvice {
     }
 
     private void check(String vpn, Report report) {
-        beans().stream().filter(bean -> bean.isIn(vpn)).forEach(bean -> {
-            checkFactory(bean, report);
-            checkLiveTopic(bean, report);
-        });
+        beans().stream().filter(bean -> bean.isIn(vpn)).forEach(bean -> checkFactory(bean, report));
         for (BeanProfile bean : beansWithRedelivery(vpn)) {
             checkOutages(bean, report);
             bean.waiting().ifPresent(waiting -> checkWaiting(bean, waiting, report));
@@ -102,19 +98,6 @@ public final class BeanAdvice {
                     bean.className(),
                     "It receives from VPN '" + vpn + "', but has sent to VPN 'default'. Its own VPN's factory is "
                             + VpnFactoryNames.of(vpn) + ".");
-        }
-    }
-
-    /** This is no alarm, because the topic may just be quiet. A direct message leaves no trace that would show which name the senders use. */
-    private static void checkLiveTopic(BeanProfile bean, Report report) {
-        if (!bean.hasReceived() && DestinationResolver.isAmbiguousLiveTopic(bean.destination())) {
-            String whole = bean.destination().topic().text();
-            report.add(
-                    AdviceCode.AMBIGUOUS_TOPIC,
-                    bean.className(),
-                    "It has received nothing from the topic '" + whole + "', a name that is not bound in JNDI."
-                            + " If the senders use the topic '" + DestinationResolver.lastPart(whole)
-                            + "', write that.");
         }
     }
 
@@ -160,7 +143,10 @@ public final class BeanAdvice {
         boolean canRunAhead =
                 !usesDatabase && !callsApplication && (kind == CommitTimes.Kind.ACKNOWLEDGES || bean.sessions() > 1);
         List<String> remedies = new ArrayList<>();
-        if (canRunAhead && settings.unconfirmed().maxMessages() == 0) {
+        if (canRunAhead && settings.maxUnconfirmed(bean.transacted()) == 0) {
+            if (!bean.transacted()) {
+                remedies.add(ActivationProperty.ACKNOWLEDGE_MODE.key() + "=Dups-ok-acknowledge");
+            }
             remedies.add(ActivationProperty.MAX_UNCONFIRMED_MESSAGES.key());
         }
         if (usesDatabase && bean.sharing().isEmpty()) {

@@ -72,9 +72,9 @@ public final class PresenterFactory {
 
     private static void requireUnconfirmedApplies(
             ActivationSettings.Delivery settings, boolean transacted, boolean live) throws InvalidPropertyException {
-        ActivationSettings.Unconfirmed unconfirmed = settings.unconfirmed();
-        if (unconfirmed.setByBean() && unconfirmed.maxMessages() > 0 && (live || (settings.dupsOk() && !transacted))) {
-            throw new InvalidPropertyException("maxUnconfirmedMessages = '" + unconfirmed.maxMessages() + "': "
+        int messages = settings.maxUnconfirmed(transacted);
+        if (settings.unconfirmed().setByBean() && messages > 0 && (live || (settings.dupsOk() && !transacted))) {
+            throw new InvalidPropertyException("maxUnconfirmedMessages = '" + messages + "': "
                     + (live ? "a live subscriber acknowledges nothing" : "Dups-ok-acknowledge has batches of its own")
                     + "; allowed: 0");
         }
@@ -108,6 +108,10 @@ public final class PresenterFactory {
     public String module() {
         Class<?> bean = factory.getEndpointClass();
         return bean == null ? "" : ServerDeployment.moduleOf(bean.getClassLoader());
+    }
+
+    public boolean isTransacted() {
+        return transacted;
     }
 
     public CommitTimes commitTimes() {
@@ -167,7 +171,7 @@ public final class PresenterFactory {
 
     private RunAhead runAhead(CreditReceiver receiver, SessionTurns.Seat seat, FlowContext flow) {
         CommitTimes.Timer timer = commitTimes.newTimer();
-        if (settings.unconfirmed().maxMessages() == 0) {
+        if (settings.maxUnconfirmed(transacted) == 0) {
             return RunAhead.never(timer);
         }
         StopTimeout stopTimeout = new StopTimeout(settings.stopTimeout(), environment.clock());

@@ -272,7 +272,7 @@ public final class ActivationParser {
                 sessions,
                 rawProperties.number(CONSUMER_MAX_RATE),
                 rawProperties.number(MAX_MESSAGES_PER_TRANSACTION),
-                unconfirmed(sessions),
+                unconfirmed(),
                 rawProperties.duration(TRANSACTION_TIMEOUT),
                 rawProperties.duration(STOP_TIMEOUT),
                 rawProperties.parseOrDefault(DESERIALIZATION_ALLOW_LIST, DeserializationAllowList::parse),
@@ -280,15 +280,10 @@ public final class ActivationParser {
                 rawProperties.flagIfSet(SHARED_DATA_SOURCE_REQUIRED));
     }
 
-    /** A bean with one session may rely on getting at most its last message again. */
-    private ActivationSettings.Unconfirmed unconfirmed(int sessions) {
+    private ActivationSettings.Unconfirmed unconfirmed() {
         boolean setByBean = rawProperties.text(MAX_UNCONFIRMED_MESSAGES).isPresent();
         rawProperties.defaultToSystemProperty(MAX_UNCONFIRMED_MESSAGES);
-        return new ActivationSettings.Unconfirmed(
-                rawProperties
-                        .numberIfSet(MAX_UNCONFIRMED_MESSAGES)
-                        .orElse(sessions == 1 ? 0 : RawActivationProperties.defaultNumber(MAX_UNCONFIRMED_MESSAGES)),
-                setByBean);
+        return new ActivationSettings.Unconfirmed(rawProperties.numberIfSet(MAX_UNCONFIRMED_MESSAGES), setByBean);
     }
 
     private ActivationSettings.Pause pause() {

@@ -30,7 +30,7 @@ public enum ActivationProperty {
     DESTINATION(
             "destination",
             anyText(),
-            "JNDI name of a Queue or Topic. If nothing is bound there, [the text itself names the destination](../jakarta-messaging.md#a-beans-destination). Set `useJNDI=false` for a name with slashes."),
+            "JNDI name of a Queue or Topic. If nothing is bound there, [the text itself names the destination](../jakarta-messaging.md#a-beans-destination)."),
     DESTINATION_LOOKUP(
             "destinationLookup", anyText(), "The standard equivalent of `destination`. It takes precedence."),
     DESTINATION_TYPE(
@@ -41,7 +41,7 @@ public enum ActivationProperty {
     ACKNOWLEDGE_MODE(
             "acknowledgeMode",
             choice("Auto-acknowledge", "Dups-ok-acknowledge").byDefault("Auto-acknowledge"),
-            "Whether deliveries without a transaction are acknowledged singly or in batches. In both modes, a bean may get its next message [before the acknowledgement is on disk](../guarantees.md#what-a-crash-repeats)."),
+            "Whether deliveries without a transaction are acknowledged singly or in batches. Batches are faster, but [a crash repeats them](../guarantees.md#what-a-crash-repeats)."),
     SUBSCRIPTION_DURABILITY(
             "subscriptionDurability",
             choice("Durable", "NonDurable").byDefault("NonDurable"),
@@ -131,7 +131,8 @@ public enum ActivationProperty {
             "How many waiting messages may [share a transaction](../jakarta-messaging.md#several-messages-per-transaction). More than 1 requires a container-managed transaction."),
     MAX_UNCONFIRMED_MESSAGES(
             UnconfirmedMessages.PROPERTY,
-            range(0, 1_000).byDefault(UnconfirmedMessages.DEFAULT_LIMIT, "; 0 with one session"),
+            range(0, 1_000)
+                    .defaultIs("0; " + UnconfirmedMessages.DEFAULT_LIMIT + " with a transaction and several sessions"),
             "How many finished messages may wait for the disk while the bean [gets its next ones](../jakarta-messaging.md#running-ahead-of-the-disk). A crash can repeat them. A transacted bean with several sessions has at most 32. If such a bean sets it itself, `maxSession` does not limit its [code after a commit](../jakarta-messaging.md#code-that-runs-after-the-commit)."),
     SHARED_DATA_SOURCE(
             "sharedDataSource",
@@ -155,7 +156,7 @@ public enum ActivationProperty {
     USE_JNDI(
             "useJNDI",
             flag().byDefault(true),
-            "With `false`, `destination` is the name of the queue or topic itself, including any slashes."),
+            "With `false`, `destination` is the name of the queue or topic itself, even if it begins like a JNDI name."),
     RECONNECT_INTERVAL("reconnectInterval", seconds(""), "Legacy. `setupInterval` in seconds."),
     PREFETCH(
             EndpointAttributes.PREFETCH,

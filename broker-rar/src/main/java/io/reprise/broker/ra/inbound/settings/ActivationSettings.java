@@ -7,6 +7,7 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.spi.consumer.PausePolicy;
+import io.reprise.broker.model.spi.consumer.UnconfirmedMessages;
 import io.reprise.broker.model.spi.transfer.SubscriberText;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.ra.environment.Login;
@@ -60,7 +61,8 @@ public record ActivationSettings(
                 + ", consumerMaxRate=" + delivery.maxRatePerSecond() + ", transactionTimeout="
                 + delivery.transactionTimeout()
                 + ", maxMessagesPerTransaction=" + delivery.maxMessagesPerTransaction()
-                + ", maxUnconfirmedMessages=" + delivery.unconfirmed().maxMessages()
+                + ", maxUnconfirmedMessages="
+                + delivery.unconfirmed().maxMessages().map(String::valueOf).orElse("default")
                 + ", stopTimeout=" + delivery.stopTimeout()
                 + ", setupAttempts=" + setup.attempts()
                 + ", setupInterval=" + setup.interval()
@@ -165,14 +167,26 @@ public record ActivationSettings(
             Duration stopTimeout,
             DeserializationAllowList allowList,
             Optional<String> sharedDataSource,
-            Optional<Boolean> sharedDataSourceRequired) {}
+            Optional<Boolean> sharedDataSourceRequired) {
+
+        /**
+         * Automatic acknowledgement may repeat only a session's last message, and a bean with one session may rely on the same. Each of
+         * a transacted bean's spare sessions waits for its own commit.
+         */
+        public int maxUnconfirmed(boolean transacted) {
+            return unconfirmed
+                    .maxMessages()
+                    .orElse(transacted && maxSession > 1 ? UnconfirmedMessages.DEFAULT_LIMIT : 0);
+        }
+    }
 
     /**
      * How many finished messages may wait for their commit while the bean goes on.
      *
+     * @param maxMessages empty for the default
      * @param setByBean false for the default and for the value of the system property
      */
-    public record Unconfirmed(int maxMessages, boolean setByBean) {}
+    public record Unconfirmed(Optional<Integer> maxMessages, boolean setByBean) {}
 
     /** Which failures pause the bean; see {@link PausePolicy}. */
     public record Pause(

@@ -50,6 +50,7 @@ class WaitingAdviceTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             nothing  |  1 | 1200 | Set maxUnconfirmedMessages.
+            plain    |  1 | 1200 | Set acknowledgeMode=Dups-ok-acknowledge or maxUnconfirmedMessages.
             sends    |  1 | 1200 | Set maxMessagesPerTransaction.
             database |  1 | 1200 | Set sharedDataSource or maxMessagesPerTransaction.
             nothing  | 50 | 1200 |
@@ -61,7 +62,7 @@ class WaitingAdviceTest {
         engine.store(Broker.DEFAULT_VPN).onAppend(entry -> clock.advance(Duration.ofMillis(9)));
         AtomicInteger calls = new AtomicInteger();
         BeanAdvice.register(engine.broker());
-        adapter.deploy(true, Map.of("destinationLookup", "q", "maxSession", "1"), message -> {
+        adapter.deploy(!work.equals("plain"), Map.of("destinationLookup", "q", "maxSession", "1"), message -> {
             clock.advance(Duration.ofMillis(workMillis));
             if (work.equals("sends")) {
                 adapter.send("out", "reply");

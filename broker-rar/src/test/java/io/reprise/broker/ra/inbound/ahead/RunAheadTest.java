@@ -117,8 +117,8 @@ class RunAheadTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"PLAIN, 258", "TRANSACTED, 34", "ONE_PLAIN, 1", "ONE_TRANSACTED, 1"})
-    void byDefaultOnlySeveralSessionsRunAhead(Bean bean, int calls) throws Exception {
+    @CsvSource({"PLAIN, 2", "TRANSACTED, 34", "ONE_PLAIN, 1", "ONE_TRANSACTED, 1"})
+    void byDefaultOnlySeveralTransactedSessionsRunAhead(Bean bean, int calls) throws Exception {
         createQueue("plain", Map.of());
         put(0, 300, Map.of());
         deploy(bean);
@@ -126,6 +126,20 @@ class RunAheadTest {
         stall(bean == Bean.TRANSACTED ? calls : bean.sessions);
 
         assertThat(received).hasSize(calls);
+    }
+
+    @Test
+    void byDefaultACrashAfterAStallRepeatsOneMessageForEachSessionWithoutATransaction() throws Exception {
+        createQueue("plain", Map.of());
+        put(0, 300, Map.of());
+        deploy(Bean.PLAIN);
+        stall(2);
+
+        store().takeOver();
+        store().endOutage();
+        soon().ignoreExceptions().until(() -> waiting("q") == 0);
+
+        assertThat(received).hasSizeBetween(300, 302);
     }
 
     @ParameterizedTest
@@ -447,8 +461,10 @@ class RunAheadTest {
     void theSystemPropertyAppliesToBeansThatSetNoValue() throws Exception {
         System.setProperty("reprise.maxUnconfirmedMessages", "7");
         try {
-            assertThat(parse(Map.of("maxSession", "1"))).isEqualTo(new ActivationSettings.Unconfirmed(7, false));
-            assertThat(parse(Map.of("maxUnconfirmedMessages", "0")).maxMessages())
+            assertThat(parse(Map.of("maxSession", "1")).maxUnconfirmed(true)).isEqualTo(7);
+            assertThat(parse(Map.of()).maxUnconfirmed(false)).isEqualTo(7);
+            assertThat(parse(Map.of()).unconfirmed().setByBean()).isFalse();
+            assertThat(parse(Map.of("maxUnconfirmedMessages", "0")).maxUnconfirmed(true))
                     .isZero();
         } finally {
             System.clearProperty("reprise.maxUnconfirmedMessages");
@@ -464,10 +480,10 @@ class RunAheadTest {
                 .hasMessage("maxUnconfirmedMessages = '5': Dups-ok-acknowledge has batches of its own; allowed: 0");
     }
 
-    private ActivationSettings.Unconfirmed parse(Map<String, String> more) throws Exception {
+    private ActivationSettings.Delivery parse(Map<String, String> more) throws Exception {
         Map<String, String> all = new HashMap<>(properties);
         all.putAll(more);
-        return ActivationParser.parse(all).delivery().unconfirmed();
+        return ActivationParser.parse(all).delivery();
     }
 
     private EndpointActivation stallAtBound(Bean bean) throws Exception {
