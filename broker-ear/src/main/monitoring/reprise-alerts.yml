@@ -623,14 +623,6 @@ groups:
           description: 'Run `reprise status` for the detail. Raise the log''s `maxSpoolUsage` or `maxMsgAge`, or let the replay run faster than the senders.'
           manual: docs/reference/events.md#alarms
       - alert: RepriseAlarm
-        expr: max by (job, vpn) (reprise_alarms{alarm="destination-shortened"}) > 0
-        for: 1m
-        labels: {alarm: destination-shortened, severity: warning}
-        annotations:
-          summary: 'VPN {{ $labels.vpn }} has the alarm destination-shortened. A bean names a queue or topic with slashes that JNDI does not know, and only the text after the last slash is used.'
-          description: 'Run `reprise status` for the detail. The detail gives both names. Set `useJNDI=false` to use the whole name, or write the short one, and redeploy the application.'
-          manual: docs/reference/events.md#alarms
-      - alert: RepriseAlarm
         expr: max by (job, vpn) (reprise_alarms{alarm="index-damaged"}) > 0
         for: 1m
         labels: {alarm: index-damaged, severity: warning}
@@ -665,7 +657,7 @@ groups:
       # The alarms of later releases.
       - alert: RepriseAlarm
         expr: >-
-          max by (job, vpn, alarm) (reprise_alarms{alarm!~"messages-held|dead-message-queue-filling|endpoint-filling|vpn-spool-filling|replay-log-filling|activation-paused|activation-unbound|rest-consumer-down|database-away|database-history-grows|vpn-not-served|vpn-stands-by|clock-refused|committer-stalled|checkpoint-lags|storage-not-reclaimed|message-history-incomplete|slot-locked|shared-datasource-unusable|shared-datasource-unvalidated|branch-undecided|activation-invalid|setting-not-honoured|destination-split|redelivery-unbounded|database-unsafe|database-rolled-back|owner-unreachable|commits-lost|branch-orphaned|commit-outcome-unknown|listener-down|consumers-lost|replay-stalled|upgrade-unfinished|restore-point-at-risk|message-skipped|messages-left-behind|consumer-at-limit|replay-log-too-small|delay-too-long|delivery-threads-exhausted|server-hook-failed|messages-discarded|aliases-unrestricted|commit-unfinished|heuristic-transaction|jts-unsupported|recovery-failed|snapshots-filling|application-stopped|replay-falling-behind|destination-shortened|index-damaged|task-failing|heap-filling|mqtt-session-ended"}) > 0
+          max by (job, vpn, alarm) (reprise_alarms{alarm!~"messages-held|dead-message-queue-filling|endpoint-filling|vpn-spool-filling|replay-log-filling|activation-paused|activation-unbound|rest-consumer-down|database-away|database-history-grows|vpn-not-served|vpn-stands-by|clock-refused|committer-stalled|checkpoint-lags|storage-not-reclaimed|message-history-incomplete|slot-locked|shared-datasource-unusable|shared-datasource-unvalidated|branch-undecided|activation-invalid|setting-not-honoured|destination-split|redelivery-unbounded|database-unsafe|database-rolled-back|owner-unreachable|commits-lost|branch-orphaned|commit-outcome-unknown|listener-down|consumers-lost|replay-stalled|upgrade-unfinished|restore-point-at-risk|message-skipped|messages-left-behind|consumer-at-limit|replay-log-too-small|delay-too-long|delivery-threads-exhausted|server-hook-failed|messages-discarded|aliases-unrestricted|commit-unfinished|heuristic-transaction|jts-unsupported|recovery-failed|snapshots-filling|application-stopped|replay-falling-behind|index-damaged|task-failing|heap-filling|mqtt-session-ended"}) > 0
           and on (job, vpn) reprise_alarms_by_severity{severity=~"warning|critical"} > 0
         for: 1m
         labels: {severity: warning}

@@ -239,10 +239,6 @@ public enum AlarmCode {
             "endpoint or recovery",
             "A replay or recovery needs the oldest messages of a replay log that is over 95 % full, or messages that have reached 95 % of its `maxMsgAge`. It fails if they are trimmed.",
             "Raise the log's `maxSpoolUsage` or `maxMsgAge`, or let the replay run faster than the senders."),
-    DESTINATION_SHORTENED(
-            "activation",
-            "A bean names a queue or topic with slashes that JNDI does not know, and only the text after the last slash is used.",
-            "The detail gives both names. Set `useJNDI=false` to use the whole name, or write the short one, and redeploy the application."),
     INDEX_DAMAGED(
             "range of log entries",
             "Rows of the table `entry_block`, which indexes the log, were damaged. The detail says whether the broker could rebuild them from the log. If it could, nothing is lost.",

@@ -16,10 +16,11 @@ import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.ObservedVpn;
 import io.reprise.broker.ra.fake.TestContainer;
 import io.reprise.broker.ra.fake.TestTransactions;
-import io.reprise.broker.ra.jms.RepriseQueue;
+import io.reprise.broker.ra.jms.RepriseTopic;
 import jakarta.jms.JMSException;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,151 +53,96 @@ class SlashedNamesTest {
         engine.open();
     }
 
+    @Test
+    void aDurableBeanGetsTheTopicThatItNames() throws Exception {
+        List<String> received = deploy("destination=orders/new" + DURABLE);
+
+        publish(Collections.nCopies(10, "orders/new").toArray(String[]::new));
+        publish("new", "new", "new");
+
+        assertThat(received).hasSize(10).containsOnly("orders/new");
+    }
+
     @ParameterizedTest
     @CsvSource({
-        "prices/*, prices/7, 0",
-        "prices/>, prices/7, 0",
-        "pri*/7, prices/7, 0",
-        "topic/7, 7, 0",
-        "prices/7, 7, 1"
+        "prices/*, prices/7",
+        "prices/>, prices/7",
+        "pri*/7, prices/7",
+        "prices/7, prices/7",
+        "topic/7, 7",
+        "topic/prices/7, prices/7",
+        "java:/jms/topic/prices/>, prices/7"
     })
-    void aTopicWithAWildcardIsTakenWhole(String name, String expected, int alarms) throws Exception {
+    void aTopicLosesOnlyItsJndiPrefix(String name, String expected) throws Exception {
         List<String> received = deploy("destinationType=Topic destination=" + name);
 
         publish("prices/7", "salaries/7", "7");
 
         assertThat(received).containsExactly(expected);
-        assertThat(alarms(AlarmCode.DESTINATION_SHORTENED)).hasSize(alarms);
     }
 
     @ParameterizedTest
     @CsvSource({
-        "orders/eu, orders/eu, orders/eu, 0",
-        "queues/a/eu, queues/a/eu, queues/a/eu, 0",
-        "orders/eu, eu, eu, 1",
-        "a&b/eu, eu, eu, 1",
-        "orders/eu, orders/eu eu, eu, 1",
-        "jms/eu, jms/eu eu, eu, 0",
-        "/queue/eu, eu, eu, 0",
-        "java:app/eu, eu, eu, 0"
+        "orders/eu, orders/eu",
+        "queues/eu, queues/eu",
+        "jms/eu, eu",
+        "jms/eu useJNDI=false, jms/eu",
+        "/queue/eu, eu",
+        "java:app/eu, eu",
+        "java:comp/env/jms/queues/eu, eu",
+        "java:jboss/exported/jms/queue/orders/eu, orders/eu"
     })
-    void aQueueIsTakenWholeIfOnlyThatOneExists(String name, String queues, String expected, int alarms)
-            throws Exception {
-        Stream.of(queues.split(" ")).forEach(queue -> vpn.put(queue, queue));
+    void aQueueLosesOnlyItsJndiPrefix(String name, String expected) throws Exception {
+        Stream.of("eu", "orders/eu", "queues/eu", "jms/eu").forEach(queue -> vpn.put(queue, queue));
 
-        assertThat(deploy("autoCreate=true destination=" + name)).containsExactly(expected);
-        assertThat(alarms(AlarmCode.DESTINATION_SHORTENED))
-                .hasSize(alarms)
-                .allSatisfy(detail -> assertThat(detail).contains("'" + name + "'", "'eu'", "useJNDI=false"));
-
-        inbound.stopAll();
-        assertThat(alarms(AlarmCode.DESTINATION_SHORTENED)).isEmpty();
+        assertThat(deploy("destination=" + name)).containsExactly(expected);
     }
 
     @Test
-    void beansFindQueuesThatAreCreatedLaterAndStayWithThem() throws Exception {
-        List<String> orders = deploy("destination=orders/eu");
-        List<String> refunds = deploy("destination=refunds/eu");
-
-        vpn.put("orders/eu", "order");
-        vpn.put("refunds/eu", "refund");
-        passTime();
-        vpn.put("eu", "other");
-        vpn.reopen();
-        vpn.put("orders/eu", "next order");
-        passTime();
-
-        assertThat(orders).containsExactly("order", "next order");
-        assertThat(refunds).containsExactly("refund");
-        assertThat(alarms(AlarmCode.DESTINATION_SHORTENED)).isEmpty();
-    }
-
-    @Test
-    void theSecondNameForOneQueueIsInvalidUntilJndiKnowsIt() throws Exception {
+    void namesWithTheSameLastPartCreateTwoQueues() throws Exception {
         List<String> orders = deploy("destination=orders/eu autoCreate=true subscriptions=order");
-        deploy("destination=orders/eu");
         List<String> refunds = deploy("destination=refunds/eu autoCreate=true subscriptions=refund");
 
-        passTime();
         publish("order", "refund");
 
         assertThat(orders).containsExactly("order");
-        assertThat(refunds).isEmpty();
-        assertThat(alarms(AlarmCode.ACTIVATION_INVALID))
-                .singleElement()
-                .asString()
-                .contains("orders/eu", "refunds/eu", "useJNDI=false");
-
-        jndi.put("refunds/eu", new RepriseQueue("refunds"));
-        passTime();
-        publish("refund");
-
         assertThat(refunds).containsExactly("refund");
-        assertThat(alarms(AlarmCode.ACTIVATION_INVALID)).isEmpty();
-    }
-
-    @Test
-    void anUndeployedBeanLeavesItsQueueToAnotherName() throws Exception {
-        deploy("destination=orders/eu autoCreate=true");
-        inbound.stopAll();
-        vpn.put("eu", "order");
-
-        assertThat(deploy("destination=sales/eu")).containsExactly("order");
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "dead/eu, dead/eu, dead/eu, 0",
-        "dead/eu, dead/eu eu, eu, 1",
-        "dead/eu useJNDI=false, dead/eu eu, dead/eu, 0",
-        "dead/eu useJNDI=false, eu, eu, 1",
-        "dead/q, dead/q, dead/q, 0"
-    })
-    void theDeadMessageQueueFollowsTheSameRule(String name, String queues, String expected, int alarms)
-            throws Exception {
-        Stream.of(queues.split(" ")).forEach(vpn::createQueue);
+    @CsvSource({"dead/eu, dead/eu", "jms/queue/eu, eu"})
+    void theDeadMessageQueueFollowsTheSameRule(String name, String expected) throws Exception {
+        Stream.of("dead/eu", "eu").forEach(vpn::createQueue);
         vpn.put("q", "bad");
 
         deploy("destination=q dLQMaxResent=0 dLQJNDIName=" + name);
 
         assertThat(vpn.createQueue(expected).waiting()).containsExactly("bad:0");
-        assertThat(alarms(AlarmCode.DESTINATION_SHORTENED)).hasSize(alarms);
-    }
-
-    @Test
-    void aLeadingSlashDoesNotMakeAnotherName() throws Exception {
-        vpn.createQueue("orders").set("accessType", "non-exclusive");
-        deploy("destination=shop/orders messageSelector=region='eu'");
-        vpn.put("orders", "order");
-
-        assertThat(deploy("destination=/shop/orders")).containsExactly("order");
-        assertThat(alarms(AlarmCode.ACTIVATION_INVALID)).isEmpty();
-    }
-
-    @Test
-    void beansMayShareAndReadADeadMessageQueueUnderDifferentNames() throws Exception {
-        vpn.put("dead", "letter");
-        vpn.put("b", "order");
-        deploy("destination=a autoCreate=true dLQJNDIName=a/dead");
-
-        assertThat(deploy("destination=c/dead")).containsExactly("letter");
-        assertThat(deploy("destination=b dLQJNDIName=b/dead")).containsExactly("order");
-        assertThat(alarms(AlarmCode.ACTIVATION_INVALID)).isEmpty();
-    }
-
-    @Test
-    void aBeanWhoseDeadLettersWouldReturnToItIsInvalid() throws Exception {
-        vpn.put("eu", "order");
-
-        assertThat(deploy("destination=orders/eu dLQJNDIName=dead/eu")).isEmpty();
-        assertThat(alarms(AlarmCode.ACTIVATION_INVALID))
-                .singleElement()
-                .asString()
-                .contains("orders/eu", "dead/eu");
     }
 
     @ParameterizedTest
-    @CsvSource({">, prices/>, prices/1", "7, prices/7 useJNDI=false, 7"})
+    @CsvSource({"new", "orders"})
+    void aDurableSubscriptionLosesNothingWhileItsJndiNameIsNotBoundYet(String topic) throws Exception {
+        jndi.put("shop/new", new RepriseTopic(topic));
+        deploy("destination=shop/new" + DURABLE);
+        inbound.stopAll();
+        jndi.clear();
+        publish(topic);
+
+        List<String> received = deploy("destination=shop/new" + DURABLE);
+        publish(topic, "shop/new");
+
+        assertThat(alarms(AlarmCode.ACTIVATION_UNBOUND))
+                .singleElement()
+                .asString()
+                .contains("useJNDI=false");
+        jndi.put("shop/new", new RepriseTopic(topic));
+        passTime();
+        assertThat(received).containsExactly(topic, topic);
+    }
+
+    @ParameterizedTest
+    @CsvSource({">, prices/>, prices/1", ">, topic/prices/>, prices/1", "7, prices/7 useJNDI=false, 7"})
     void aDurableSubscriptionKeepsItsMessagesWhenItsTopicIsCorrected(String before, String after, String waiting)
             throws Exception {
         deploy("destination=" + before + DURABLE);

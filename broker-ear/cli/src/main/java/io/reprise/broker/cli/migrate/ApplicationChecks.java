@@ -35,6 +35,7 @@ record ApplicationChecks(
     }
 
     void destination(Definition definition, String interfaceName, String destinationName) {
+        destinations.jndiNames().bind(definition.jndiName());
         if (isReprise(definition.adapter())) {
             checkAdminObject(definition);
         }
@@ -153,6 +154,7 @@ record ApplicationChecks(
                             "Artemis's wildcards match nothing.",
                             "Use topics with / between levels, and the wildcards * and >."));
         }
+        destinations.jndiNames().bean(file, bean, properties);
         tuningProperties(file, bean, properties);
     }
 

@@ -46,6 +46,7 @@ record ApplicationReader(ApplicationChecks checks, Expressions expressions) {
         }
         Xml root = Xml.parse(entry.location(), entry.content(), expressions);
         if (root.tag().equals("messaging-deployment")) {
+            checks.destinations().jndiNames().bindAllIn(root);
             root.all("server").forEach(this::readDestinations);
         } else {
             readDescriptor(root);
@@ -149,7 +150,7 @@ record ApplicationReader(ApplicationChecks checks, Expressions expressions) {
     private static boolean isRead(String property) {
         return property.matches(
                 "(?i)server|selector|durable|user(Name)?|destination(Lookup)?|connect.*|discoveryAddress|jgroups.*|useDLQ|dLQ.*"
-                        + "|useLocalTx|preAcknowledge|enable1xPrefixes");
+                        + "|useJNDI|useLocalTx|preAcknowledge|enable1xPrefixes");
     }
 
     private void readClass(ApplicationFiles.Entry entry) {

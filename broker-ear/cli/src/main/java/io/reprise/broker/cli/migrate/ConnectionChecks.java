@@ -122,13 +122,8 @@ record ConnectionChecks(ServerFile configuration, SecurityChecks security, Repor
         return configuration.servers().stream()
                 .flatMap(server -> ServerFile.factories(server).filter(factory -> isInVm(server, factory)))
                 .flatMap(factory -> Stream.of(factory.raw("entries").split("\\s+", -1)))
-                .map(ConnectionChecks::relative)
-                .anyMatch(relative(jndiName)::equals);
-    }
-
-    /** WildFly treats {@code java:/a}, {@code /a} and {@code a} as one name. */
-    private static String relative(String jndiName) {
-        return jndiName.replaceFirst("^(java:)?/?", "");
+                .map(UnboundNames::relative)
+                .anyMatch(UnboundNames.relative(jndiName)::equals);
     }
 
     private void checkFactories(Xml server) {

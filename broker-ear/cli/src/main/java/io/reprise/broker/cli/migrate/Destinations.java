@@ -13,6 +13,11 @@ final class Destinations {
     private final Map<String, List<JmsQueue>> queues = new HashMap<>();
     private final Map<String, List<String>> topics = new HashMap<>();
     private final Map<String, String> fileByElement = new HashMap<>();
+    private final UnboundNames jndiNames = new UnboundNames();
+
+    UnboundNames jndiNames() {
+        return jndiNames;
+    }
 
     void addQueue(String file, String server, String name, String selector, boolean durable) {
         String plain = without(ArtemisConfiguration.QUEUE_PREFIX, name);

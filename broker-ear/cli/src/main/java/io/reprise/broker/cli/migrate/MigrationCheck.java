@@ -36,6 +36,7 @@ final class MigrationCheck {
     /** Runs the check, once. Throws {@link UnreadableInputException}. */
     Report run(byte[] configuration, List<Path> applications) {
         Xml root = ServerFile.parse(configurationFile.toString(), configuration, expressions);
+        destinations.jndiNames().bindAllIn(root);
         SecurityChecks security = SecurityChecks.beside(configurationFile, report);
         boolean installable = new VersionCheck(root, report).run();
         if (!installable && ServerFile.subsystem(root, ServerFile.MESSAGING).isEmpty()) {
@@ -75,6 +76,7 @@ final class MigrationCheck {
                     throw unreadable;
                 });
         applications.forEach(path -> files.visit(path, path.toString()));
+        destinations.jndiNames().addTo(report);
     }
 
     private void addDestinations(ServerFile server) {

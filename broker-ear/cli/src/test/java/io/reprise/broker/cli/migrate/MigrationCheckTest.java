@@ -258,6 +258,37 @@ class MigrationCheckTest {
 
     @ParameterizedTest
     @CsvSource({
+        "orders/new, true, 1",
+        "jms/topic/orders/new, true, 1",
+        "orders/new, false, 0",
+        "jms/topic/new, true, 0",
+        "/shop/declared, true, 0",
+        "java:app/shop/defined, true, 0"
+    })
+    void anUnboundNameThatArtemisShortensOtherwiseIsAProblem(String name, String useJndi, int expected)
+            throws IOException {
+        String property = "<activation-config-property><activation-config-property-name>%s"
+                + "</activation-config-property-name><activation-config-property-value>%s"
+                + "</activation-config-property-value></activation-config-property>";
+        Path bean = Files.writeString(
+                folder.resolve("ejb-jar.xml"),
+                "<ejb-jar><message-driven><ejb-name>Mailer</ejb-name><activation-config>"
+                        + property.formatted("destination", name) + property.formatted("useJNDI", useJndi)
+                        + "</activation-config></message-driven></ejb-jar>");
+        Path definition = Files.writeString(folder.resolve("web.xml"), """
+                <web-app><jms-destination><name>java:app/shop/defined</name>
+                  <interface-name>jakarta.jms.Queue</interface-name><destination-name>defined</destination-name>
+                </jms-destination></web-app>
+                """);
+        String server = SAFE.replace("<!--more-->", "<jms-topic name='declared' entries='a java:/shop/declared'/>");
+
+        assertThat(problems(server, bean, definition))
+                .hasSize(expected)
+                .allMatch(("bean Mailer: destination=" + name)::equals);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "1, clientId, a, '', true",
         "${sessions:1}, clientId, a, '', true",
         "${sessions}, clientId, a, '', false",

@@ -44,9 +44,6 @@ public enum AdviceCode {
             "redelivery.md#the-same-settings-for-all-beans"),
     BEAN_SENDS_TO_DEFAULT_VPN(
             "Send through the connection factory of the bean's VPN.", "security.md#a-vpn-for-each-team"),
-    AMBIGUOUS_TOPIC(
-            "Set the bean's destination to the topic that the senders use, and useJNDI to false.",
-            "jakarta-messaging.md#shortened-destination-names"),
     DECLARED_QUEUE_MISSING(
             "Declarations belong to the VPN default. Create the queue with 'reprise queue create NAME --vpn VPN'.",
             "security.md#a-vpn-for-each-team"),

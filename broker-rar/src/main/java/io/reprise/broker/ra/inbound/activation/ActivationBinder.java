@@ -1,7 +1,6 @@
 package io.reprise.broker.ra.inbound.activation;
 
 import io.reprise.broker.model.error.BrokerException;
-import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.ra.environment.EngineAccess;
 import io.reprise.broker.ra.inbound.binding.BindFailure;
@@ -61,7 +60,6 @@ final class ActivationBinder {
                     endpoint.destination(), e instanceof RuntimeException cause ? cause : new IllegalStateException(e));
             end = attempted(() -> lifecycle.bindFailed(failure));
         }
-        reports.setAlarm(AlarmCode.DESTINATION_SHORTENED, endpoint.describeShortenedNames());
         end.run();
     }
 

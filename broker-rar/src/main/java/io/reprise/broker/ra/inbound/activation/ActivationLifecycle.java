@@ -108,9 +108,7 @@ final class ActivationLifecycle {
             endBinding(ActivationPhase.WAITING, failure.reason());
             timer = executor.schedule(setup.interval(), bind);
         } else {
-            endBinding(
-                    failure.isCollision() ? ActivationPhase.NAME_COLLISION : ActivationPhase.GIVEN_UP,
-                    failure.reason());
+            endBinding(ActivationPhase.GIVEN_UP, failure.reason());
         }
         reports.bindFailed(failure);
     }
@@ -222,12 +220,6 @@ final class ActivationLifecycle {
             reports.resumed();
         }
         bindNow();
-    }
-
-    synchronized void resumeAfterCollision() {
-        if (status.is(ActivationPhase.NAME_COLLISION)) {
-            resume();
-        }
     }
 
     /** Skips the rest of the wait for the next attempt. */

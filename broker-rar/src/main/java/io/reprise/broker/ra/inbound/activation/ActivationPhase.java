@@ -16,8 +16,6 @@ enum ActivationPhase {
     /** Has no flow, until an interval has passed or an administrator resumes it. */
     PAUSED(ActivationState.PAUSED),
     GIVEN_UP(ActivationState.GIVEN_UP),
-    /** Has given up because another bean's name leads to the same queue. It binds again if its JNDI name is bound later. */
-    NAME_COLLISION(ActivationState.GIVEN_UP),
     STOPPED(ActivationState.STOPPED);
 
     private final ActivationState shownAs;
@@ -29,9 +27,9 @@ enum ActivationPhase {
     Set<ActivationPhase> next() {
         return switch (this) {
             case WAITING -> EnumSet.of(BINDING, PAUSED, STOPPED);
-            case BINDING -> EnumSet.of(STARTING, WAITING, GIVEN_UP, NAME_COLLISION);
+            case BINDING -> EnumSet.of(STARTING, WAITING, GIVEN_UP);
             case STARTING -> EnumSet.of(BOUND, BINDING);
-            case BOUND, PAUSED, GIVEN_UP, NAME_COLLISION -> EnumSet.of(WAITING, PAUSED, STOPPED);
+            case BOUND, PAUSED, GIVEN_UP -> EnumSet.of(WAITING, PAUSED, STOPPED);
             case STOPPED -> EnumSet.noneOf(ActivationPhase.class);
         };
     }
@@ -50,6 +48,6 @@ enum ActivationPhase {
     }
 
     boolean isResumable() {
-        return this == PAUSED || this == GIVEN_UP || this == NAME_COLLISION;
+        return this == PAUSED || this == GIVEN_UP;
     }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ActivationReports {
     private static final Set<AlarmCode> PROBLEMS =
-            EnumSet.of(AlarmCode.ACTIVATION_PAUSED, AlarmCode.ACTIVATION_UNBOUND, AlarmCode.ACTIVATION_INVALID);
+            EnumSet.of(AlarmCode.ACTIVATION_PAUSED, AlarmCode.ACTIVATION_UNBOUND);
 
     private final String name;
     private final EndpointBinding endpoint;
@@ -57,7 +57,6 @@ final class ActivationReports {
         shared.activations().unregister(registeredName);
         clearProblems();
         setAlarm(AlarmCode.DESTINATION_SPLIT, "");
-        setAlarm(AlarmCode.DESTINATION_SHORTENED, "");
         shared.health().deactivated(name);
         shared = null;
     }
@@ -87,8 +86,7 @@ final class ActivationReports {
 
     synchronized void bindFailed(BindFailure failure) {
         health(health -> health.reportUnbound(name, vpn(), failure.reason(), failure.isMisconfigured()));
-        setAlarm(AlarmCode.ACTIVATION_INVALID, failure.isCollision() ? failure.reason() : "");
-        setAlarm(AlarmCode.ACTIVATION_UNBOUND, failure.isCollision() ? "" : failure.reason());
+        setAlarm(AlarmCode.ACTIVATION_UNBOUND, failure.reason());
     }
 
     /** @param failure see {@code BoundBean.problem} */

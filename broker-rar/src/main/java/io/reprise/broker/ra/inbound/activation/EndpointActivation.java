@@ -112,7 +112,7 @@ public final class EndpointActivation implements Activation, ManagedActivation, 
         }
         ContainerLogFilter.SERVER.remove(calls);
         presenters.sharedDataSource().ifPresent(SharedDataSource::stop);
-        endpoint.close();
+        endpoint.release();
         DeployedApplication.Bean description = profile().describe();
         reports.close(shared -> shared.deactivatedBeans().add(module(), description));
         LOG.log(Level.INFO, "{0} is deactivated", name);
@@ -170,7 +170,6 @@ public final class EndpointActivation implements Activation, ManagedActivation, 
         lifecycle.refreshStatus();
         if (endpoint.isGuessWrong()) {
             lifecycle.unbind("Its JNDI name is now bound to another destination");
-            lifecycle.resumeAfterCollision();
         }
         reports.setAlarm(
                 AlarmCode.DESTINATION_SPLIT,

@@ -10,13 +10,9 @@ public record BindFailure(ResolvedDestination destination, RuntimeException caus
         return destination + ": " + cause.getMessage();
     }
 
-    public boolean isCollision() {
-        return cause instanceof ShortenedNames.CollisionException;
-    }
-
-    /** A retry cannot fix a rejected replay or a wrong password, and repeated failed logins lock the user out. After a collision, it would take over the other bean's messages. */
+    /** A retry cannot fix a rejected replay or a wrong password, and repeated failed logins lock the user out. */
     public boolean isPermanent() {
-        return cause instanceof ReplayRefusedException || isCollision() || hasCode(ErrorCode.UNAUTHORIZED);
+        return cause instanceof ReplayRefusedException || hasCode(ErrorCode.UNAUTHORIZED);
     }
 
     /** Anything else, such as a missing or stopped queue, can end without a change to the bean. */

@@ -24,10 +24,7 @@ import io.reprise.broker.ra.live.LiveFlow;
 import io.reprise.broker.ra.live.ResumePosition;
 import jakarta.resource.spi.InvalidPropertyException;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks an activation's endpoint and binds a flow to it. Only one bind may run at a time. */
@@ -43,8 +40,6 @@ public final class EndpointBinding {
     private volatile @Nullable EndpointSetup lastSetup;
     private volatile @Nullable StandbyCause standbyCause;
     private volatile @Nullable LeftoverReport leftovers;
-    private volatile List<ShortenedNames.Name> shortened = List.of();
-    private volatile @Nullable ShortenedNames serverNames;
 
     /** Administrators see {@code clientName} on the endpoint. A subscriber without a queue resumes at {@code livePosition}. */
     public EndpointBinding(
@@ -71,7 +66,6 @@ public final class EndpointBinding {
      * Binds a flow. On return, any configured replay has started and no message has been consumed.
      *
      * @throws ReplayRefusedException if the replay is rejected; a retry cannot succeed
-     * @throws ShortenedNames.CollisionException if another name already leads to its queue
      * @throws BrokerException if the flow cannot be bound now
      */
     public ConsumerFlow bind(BrokerSpi broker) {
@@ -87,8 +81,6 @@ public final class EndpointBinding {
             DeclarationRefresh.of(broker)
                     .prepareTopic(vpn.name(), destination.topic().text());
         }
-        decideShortenedNames(queues);
-        claimShortenedQueues(ShortenedNames.of(broker), queues);
         ConsumerFlow flow = switch (destination.source()) {
             case ENDPOINT -> {
                 EndpointSetup setup = new EndpointSetup(broker, caller, queues, destination, settings);
@@ -116,65 +108,6 @@ public final class EndpointBinding {
             flow.close();
             throw e;
         }
-    }
-
-    /** Takes a queue's name whole where the existing queues show that it is meant so, and notes the names that stay shortened. */
-    private void decideShortenedNames(DeclaredQueues queues) {
-        List<ShortenedNames.Name> names = new ArrayList<>();
-        if (destination.origin() == Origin.SHORTENED) {
-            names.add(nameOf(
-                    ActivationProperty.DESTINATION, settings.destination().name()));
-        }
-        settings.endpoint()
-                .deadMessageQueue()
-                .filter(name -> destination.source() == Source.ENDPOINT
-                        && lookUpDeadMessageQueue(name).origin() == Origin.SHORTENED)
-                .ifPresent(name -> names.add(nameOf(ActivationProperty.DLQ_JNDI_NAME, name)));
-        for (ShortenedNames.Name name : List.copyOf(names)) {
-            if (isQueue(name) && queues.isKnown(name.written()) && !mayMeanLastPart(name, queues)) {
-                resolver.takeWhole(name.written());
-                resolveAgainIfGuessed();
-                names.remove(name);
-            }
-        }
-        shortened = names;
-    }
-
-    private ShortenedNames.Name nameOf(ActivationProperty property, String written) {
-        return new ShortenedNames.Name(clientName, destination.vpnName(), property, written);
-    }
-
-    private boolean isQueue(ShortenedNames.Name name) {
-        return name.property() == ActivationProperty.DLQ_JNDI_NAME || destination.kind() == EndpointKind.QUEUE;
-    }
-
-    private boolean mayMeanLastPart(ShortenedNames.Name name, DeclaredQueues queues) {
-        boolean deadLettersToItself = name.property() == ActivationProperty.DLQ_JNDI_NAME
-                && destination.kind() == EndpointKind.QUEUE
-                && name.used().equals(destination.endpointName());
-        return settings.destination().useJndi() && !deadLettersToItself && queues.isKnown(name.used());
-    }
-
-    /** A bean that waits for its queue claims nothing, because that queue may yet be created under the whole name. */
-    private void claimShortenedQueues(ShortenedNames server, DeclaredQueues queues) {
-        serverNames = server;
-        server.claim(
-                this,
-                shortened.stream()
-                        .filter(this::isQueue)
-                        .filter(name -> destination.createdIfMissing() || queues.isKnown(name.used()))
-                        .toList());
-    }
-
-    /** Describes the names of which the last bind used only the last part; empty if there are none. Any thread. */
-    public String describeShortenedNames() {
-        return shortened.stream().map(ShortenedNames.Name::describe).collect(Collectors.joining(" "));
-    }
-
-    /** Called when the activation has stopped. */
-    public void close() {
-        Optional.ofNullable(serverNames).ifPresent(server -> server.release(this));
-        release();
     }
 
     /** The temporary endpoint exists as long as the activation, so messages accumulate on it during a pause. */

@@ -13,11 +13,11 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.artemis.JndiPrefix;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.artemis.ArtemisNames;
-import io.reprise.broker.ra.inbound.destination.DestinationResolver;
 import io.reprise.broker.ra.inbound.destination.ResolvedDestination;
 import io.reprise.broker.ra.inbound.settings.ActivationSettings;
 import io.reprise.broker.ra.jms.DeclaredQueues;
@@ -28,10 +28,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** One attempt to bind: creates or updates the endpoint and its subscriptions, then binds a flow. */
 final class EndpointSetup {
     private static final Logger LOG = SafeLogger.of(EndpointSetup.class);
+    private static final Pattern WILDCARD = Pattern.compile("\\*(/|$)|/>$");
 
     private final BrokerSpi broker;
     private final Caller caller;
@@ -174,11 +176,13 @@ final class EndpointSetup {
         }
     }
 
-    /** Refuses to change the subscription's topic to one guessed from an unbound JNDI name, because a change deletes its messages. */
+    /** A change of topic deletes the subscription's messages, so it must not rest on a name that JNDI may yet bind to the old topic. */
     private void refuseGuessedTopicChange(EndpointView existing) {
         String configuredName = settings.destination().name();
         boolean unboundJndiName = destination.guessed()
-                && (configuredName.startsWith("java:") || (configuredName.contains("/") && !usesWholeName()));
+                && (configuredName.startsWith("java:")
+                        || (configuredName.contains("/")
+                                && !WILDCARD.matcher(configuredName).find()));
         List<TopicFilter> topics = existing.subscriptions();
         if (unboundJndiName && !topics.equals(destination.subscriptions())) {
             throw new BrokerException(
@@ -198,9 +202,9 @@ final class EndpointSetup {
     /** Whether the subscription dates from a time when this same {@code destination} lost all up to its last slash. */
     private boolean hasShortenedTopic(EndpointView existing) {
         String topic = destination.topic().text();
-        return usesWholeName()
+        return (destination.guessed() || usesWholeName())
                 && topic.contains("/")
-                && existing.subscriptions().get(0).text().equals(DestinationResolver.lastPart(topic));
+                && existing.subscriptions().get(0).text().equals(JndiPrefix.lastPartOf(topic));
     }
 
     private void correctTopic(EndpointView existing) {

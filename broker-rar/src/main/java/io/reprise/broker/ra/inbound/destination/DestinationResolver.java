@@ -4,6 +4,7 @@ import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.spi.artemis.JndiPrefix;
 import io.reprise.broker.model.spi.management.VpnFactoryNames;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Broker;
@@ -28,8 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 import javax.naming.NamingException;
 import org.jspecify.annotations.Nullable;
 
@@ -44,13 +43,7 @@ public final class DestinationResolver {
 
     private static final ClientScope DEFAULT_SCOPE = new ClientScope(Broker.DEFAULT_VPN, "");
 
-    private static final Pattern JNDI_PREFIX = Pattern.compile("/?(java:|jms/|queue/|topic/)");
-    private static final Pattern WILDCARD = Pattern.compile("\\*(/|$)|/>$");
-
     private final Naming naming;
-
-    /** At most the bean's queue and its dead message queue. */
-    private final Set<String> wholeNames = ConcurrentHashMap.newKeySet();
 
     public DestinationResolver(Naming naming) {
         this.naming = naming;
@@ -69,11 +62,10 @@ public final class DestinationResolver {
         ClientScope scope = resolveScope(settings.identity());
         ActivationSettings.Destination configured = settings.destination();
         NamedDestination found = configured.useJndi()
-                ? lookUp(configured, settings.flow().live().isPresent())
+                ? lookUp(configured)
                 : new NamedDestination(configured.name(), configured.kind(), Origin.NAMED);
         EndpointKind kind = found.kind() == null ? EndpointKind.QUEUE : found.kind();
         rejectOptions(kind, found.name());
-        rejectOptions(EndpointKind.TOPIC_ENDPOINT, configured.name()); // guessing may have cut the options off
         try {
             return kind == EndpointKind.QUEUE
                     ? resolveQueue(found, settings, scope)
@@ -100,25 +92,7 @@ public final class DestinationResolver {
 
     /** Resolves the queue that {@code dLQJNDIName} names. */
     public NamedDestination deadMessageQueue(String name) throws InvalidPropertyException {
-        return lookUp(new ActivationSettings.Destination(name, EndpointKind.QUEUE, true), false);
-    }
-
-    /** Stops shortening this name for the rest of the activation, so that a queue that is created later cannot divert the bean. */
-    public void takeWhole(String name) {
-        wholeNames.add(name);
-    }
-
-    /** Whether a live subscriber's topic is an unbound name that is taken whole, although it may be a JNDI name. */
-    public static boolean isAmbiguousLiveTopic(ResolvedDestination destination) {
-        if (destination.source() != Source.LIVE || !destination.guessed()) {
-            return false;
-        }
-        String topic = destination.topic().text();
-        return topic.contains("/") && !WILDCARD.matcher(topic).find();
-    }
-
-    public static String lastPart(String name) {
-        return name.substring(name.lastIndexOf('/') + 1);
+        return lookUp(new ActivationSettings.Destination(name, EndpointKind.QUEUE, true));
     }
 
     /** Returns the property by which the bean asks for another broker, if any. */
@@ -175,13 +149,12 @@ public final class DestinationResolver {
         }
     }
 
-    private NamedDestination lookUp(ActivationSettings.Destination configured, boolean live)
-            throws InvalidPropertyException {
+    private NamedDestination lookUp(ActivationSettings.Destination configured) throws InvalidPropertyException {
         Object bound;
         try {
             bound = naming.lookup(configured.name());
         } catch (NamingException e) {
-            return guessFromUnboundName(configured.name(), configured.kind(), live);
+            return new NamedDestination(JndiPrefix.removeFrom(configured.name()), configured.kind(), Origin.GUESSED);
         }
         NamedDestination named = fromBoundObject(bound, configured.name());
         if (configured.kind() != null && configured.kind() != named.kind()) {
@@ -189,16 +162,6 @@ public final class DestinationResolver {
                     + configured.kind().text() + ", but '" + configured.name() + "' is bound to " + bound);
         }
         return named;
-    }
-
-    /** See "A bean's destination" in docs/jakarta-messaging.md. */
-    private NamedDestination guessFromUnboundName(String name, @Nullable EndpointKind kind, boolean live) {
-        if (!name.contains("/") || JNDI_PREFIX.matcher(name).lookingAt()) {
-            return new NamedDestination(lastPart(name), kind, Origin.GUESSED);
-        }
-        return live || WILDCARD.matcher(name).find() || wholeNames.contains(name)
-                ? new NamedDestination(name, kind, Origin.GUESSED)
-                : new NamedDestination(lastPart(name), kind, Origin.SHORTENED);
     }
 
     /** Destination options are for application-created consumers. A bean uses activation properties. */

@@ -33,13 +33,11 @@ public record ResolvedDestination(
         /** Another provider's object, which the application server created from a declaration. */
         DECLARED,
         /** A name that JNDI does not know. It is looked up again before each bind, because it may be bound later. */
-        GUESSED,
-        /** Like {@link #GUESSED}, for the last part of a name such as {@code orders/eu}, which may have been meant whole. */
-        SHORTENED
+        GUESSED
     }
 
     public boolean guessed() {
-        return origin == Origin.GUESSED || origin == Origin.SHORTENED;
+        return origin == Origin.GUESSED;
     }
 
     public boolean declared() {
