@@ -3,8 +3,12 @@ package io.reprise.broker.engine.commit;
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.deliver.DeliveryTokens;
 import io.reprise.broker.engine.deliver.DispatchContext;
+import io.reprise.broker.engine.deliver.DispatchParts;
 import io.reprise.broker.engine.deliver.DispatchTimer;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.deliver.EndpointRedo;
+import io.reprise.broker.engine.deliver.PausedBeans;
+import io.reprise.broker.engine.deliver.RemoteTurns;
 import io.reprise.broker.engine.deliver.ReplayWakeup;
 import io.reprise.broker.engine.deliver.SettlementSink;
 import io.reprise.broker.engine.deliver.UnappliedSends;
@@ -123,7 +127,8 @@ public final class VpnCore {
                 store.status()::mayPresent,
                 maxFailurePause,
                 sends,
-                directory::matchesSelector));
+                directory::matchesSelector,
+                new DispatchParts(PausedBeans::new, EndpointRedo::new, RemoteTurns::new)));
         directory.all().forEach(endpoint -> dispatch.load(endpoint, state.endpoint(endpoint.id()), state));
         this.overflow = new OverflowControl(dispatch);
         this.room = new Room(

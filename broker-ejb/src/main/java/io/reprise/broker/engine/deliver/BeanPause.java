@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Whether one flow of a bean is paused. A paused one gets messages only as its {@link ProbeSchedule} allows. Its
- * {@link OutageRule} begins and ends the pause. Guarded by the {@link DispatchMonitor}.
+ * {@link OutageRule} begins and ends the pause. Guarded by the dispatch monitor.
  */
 final class BeanPause {
     private record Paused(StoredPause stored, ProbeSchedule probes) {}
 
-    private final DispatchMonitor monitor;
+    private final EndpointAccess endpoint;
     private final OutageRule rule;
     private volatile Optional<Paused> paused = Optional.empty();
 
@@ -24,8 +24,8 @@ final class BeanPause {
     /** Deliveries with a lower token began before the end of the latest pause. */
     private long resumedToken;
 
-    BeanPause(DispatchMonitor monitor, OutageRule rule) {
-        this.monitor = monitor;
+    BeanPause(EndpointAccess endpoint, OutageRule rule) {
+        this.endpoint = endpoint;
         this.rule = rule;
     }
 
@@ -42,7 +42,7 @@ final class BeanPause {
     void probeEarly() {
         probes().ifPresent(probes -> {
             probes.addEarlyProbe();
-            monitor.pausedBeans().changed(rule);
+            rule.beans.changed(rule);
         });
     }
 
@@ -63,19 +63,19 @@ final class BeanPause {
     }
 
     void pauseUntil(StoredPause next, long dueMillis) {
-        ProbeSchedule probes = probes().orElseGet(() -> new ProbeSchedule(monitor));
+        ProbeSchedule probes = probes().orElseGet(() -> new ProbeSchedule(endpoint, rule.beans::offerProbes));
         paused = Optional.of(new Paused(next, probes));
         probes.waitUntil(dueMillis);
-        monitor.messages().buffers().releaseAll(rule.flow);
-        monitor.pausedBeans().changed(rule);
+        endpoint.releasePrefetched(rule.flow);
+        rule.beans.changed(rule);
     }
 
     void resume() {
         if (isPaused()) {
             paused = Optional.empty();
             inherited = null;
-            resumedToken = monitor.context().tokens().next();
-            monitor.pausedBeans().changed(rule);
+            resumedToken = endpoint.context().tokens().next();
+            rule.beans.changed(rule);
         }
     }
 
@@ -126,6 +126,6 @@ final class BeanPause {
     }
 
     private long nowMillis() {
-        return monitor.context().clock().millis();
+        return endpoint.context().clock().millis();
     }
 }

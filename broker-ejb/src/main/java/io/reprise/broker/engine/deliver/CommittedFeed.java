@@ -51,7 +51,7 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
             monitor.messages().groups().add(msgId, group);
             monitor.messages().placed(lane, msgId, isDelayed);
             if (!isDelayed) {
-                monitor.pausedBeans().messageArrived();
+                monitor.outages().messageArrived();
             }
         });
     }
@@ -88,7 +88,7 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
 
         monitor.removalRequests().removed(msgId);
         monitor.streak().removed(msgId, reason);
-        monitor.pausedBeans().removed(msgId, reason == Removal.ACKNOWLEDGED);
+        monitor.outages().removed(msgId, reason == Removal.ACKNOWLEDGED);
         if (reason == Removal.REDELIVERY_LIMIT || reason == Removal.REJECTED) {
             monitor.streak().failed(msgId, monitor.context().clock().millis());
         }
@@ -211,7 +211,7 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
             monitor.loader().loadSlice(state, keys, inDoubtAcks);
             monitor.voided().restore(state, monitor.messages()::raiseAttempts);
             if (monitor.redo().isActive()) {
-                monitor.pausedBeans().redoStarted();
+                monitor.outages().redoStarted();
             }
         });
         timer.schedule();

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * @param lastHttpStatus a webhook's answer in the last failure; 0 if there was none
  * @param longestIdle the unsettled delivery whose consumer has gone longest without progress
  * @param selectsNothing whether messages are ready, and the selector of every active consumer has passed over all of them
- * @param waitReasons see {@link DispatchMonitor#waitReasons}
+ * @param waitReasons see {@link TakeRules#waitReasons}
  * @param pause the longest pause of a bean
  * @param lastFailedMsgId the message that failed last since an acknowledgement; 0 if there is none
  * @param namedFilters the subscriptions that the consumers asked for
@@ -84,7 +84,7 @@ public record ConsumerTrouble(
                 flows.stream().flatMap(flow -> flow.webhookOutage().stream()).toList();
         boolean onlyWebhooks = !flows.isEmpty() && outages.size() == flows.size();
         return new ConsumerTrouble(
-                awaited(monitor).or(() -> suspect(monitor.messages(), streak)).or(monitor.pausedBeans()::suspect),
+                awaited(monitor).or(() -> suspect(monitor.messages(), streak)).or(monitor.outages()::suspect),
                 streak.failuresOfSeveral(),
                 streak.lastMillis(),
                 monitor.messages().remoteHistory().oldestOverAlarmThreshold().orElse(0L),
@@ -93,8 +93,8 @@ public record ConsumerTrouble(
                 failures.httpStatus(streak.lastMsgId()),
                 monitor.messages().claims().longestIdle().map(IdleDelivery::of),
                 selectsNothing(monitor),
-                monitor.waitReasons(),
-                monitor.pausedBeans().longest(),
+                monitor.rules().waitReasons(),
+                monitor.outages().longest(),
                 streak.lastMsgId(),
                 flows.stream().flatMap(flow -> flow.topics().stream()).collect(Collectors.toSet()),
                 flows.stream()
@@ -107,16 +107,19 @@ public record ConsumerTrouble(
         FreeMessages free = monitor.messages().free();
         return free.hasScans()
                 && free.size() > 0
-                && monitor.flows().all().stream().filter(monitor::isActive).allMatch(flow -> {
-                    SelectorScan scan = flow.scan();
-                    return scan != null && !flow.selector().isBlank() && !scan.hasNext(free);
-                });
+                && monitor.flows().all().stream()
+                        .filter(monitor.rules()::isActive)
+                        .allMatch(flow -> {
+                            SelectorScan scan = flow.scan();
+                            return scan != null && !flow.selector().isBlank() && !scan.hasNext(free);
+                        });
     }
 
     private static Optional<Suspect> awaited(DispatchMonitor monitor) {
         MessageStateTable messages = monitor.messages();
-        boolean waits =
-                monitor.flows().all().stream().anyMatch(flow -> monitor.awaitsRetry(flow) && monitor.isActive(flow));
+        boolean waits = monitor.flows().all().stream()
+                .anyMatch(flow ->
+                        monitor.rules().awaitsRetry(flow) && monitor.rules().isActive(flow));
         return messages.retries()
                 .oldest()
                 .filter(msgId -> waits && messages.attempts(msgId) >= MIN_FAILURES)

@@ -20,6 +20,6 @@ public interface DeliveryPolicy {
     /** Whether the delivery must run while no other local session of the endpoint has a message. */
     boolean requiresSoloAttempt(EngineDelivery delivery);
 
-    /** Whether the delivery must be the only unsettled one on its remote connection; see {@link ProbeGate}. */
+    /** Whether the delivery must be the only unsettled one on its remote connection. */
     boolean requiresProbe(EngineDelivery delivery);
 }

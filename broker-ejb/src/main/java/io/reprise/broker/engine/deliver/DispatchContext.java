@@ -27,6 +27,7 @@ import java.util.function.Predicate;
  * @param maxFailurePause the limit of {@link FailurePauses}
  * @param sends the non-persistent sends for which a receive may have to wait
  * @param endpointSelectors tells whether an endpoint's own selector admits a new message
+ * @param parts creates the rules for outages, redo and remote clients
  */
 public record DispatchContext(
         String vpn,
@@ -42,4 +43,5 @@ public record DispatchContext(
         BooleanSupplier mayPresent,
         Duration maxFailurePause,
         UnappliedSends sends,
-        BiPredicate<EndpointConfig, Message> endpointSelectors) {}
+        BiPredicate<EndpointConfig, Message> endpointSelectors,
+        DispatchParts parts) {}

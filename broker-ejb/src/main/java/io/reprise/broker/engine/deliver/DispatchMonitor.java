@@ -3,7 +3,6 @@ package io.reprise.broker.engine.deliver;
 import io.reprise.broker.engine.deliver.failure.FailureStreak;
 import io.reprise.broker.engine.deliver.order.FreeMessages;
 import io.reprise.broker.engine.deliver.order.Partitions;
-import io.reprise.broker.engine.deliver.order.RetryTurn;
 import io.reprise.broker.engine.deliver.state.BacklogGenerations;
 import io.reprise.broker.engine.deliver.state.DeliveryHorizon;
 import io.reprise.broker.engine.deliver.statistics.DispatchCounters;
@@ -12,17 +11,10 @@ import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.traffic.Traffic;
 import io.reprise.broker.model.endpoint.AccessType;
-import io.reprise.broker.model.endpoint.EndpointAttributes;
-import io.reprise.broker.model.endpoint.EndpointSettings;
-import io.reprise.broker.model.management.WaitReason;
 import io.reprise.broker.model.work.Uninterruptibly;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The state that the parts of an {@link EndpointDispatch} share, and the monitor that guards it. Everything except the
@@ -37,15 +29,16 @@ final class DispatchMonitor {
     private final Traffic traffic = new Traffic();
     private final BoundFlows flows = new BoundFlows(traffic);
     private final WaitingSessions waiting = new WaitingSessions();
-    private final RemoteTurns turns = new RemoteTurns();
+    private final SessionTurns turns;
     private final VoidedDeliveries voided = new VoidedDeliveries();
     private final DispatchCounters counters = new DispatchCounters();
     private final RemovalRequests removalRequests = new RemovalRequests();
     private final FailureStreak streak = new FailureStreak();
     private final PauseGate pauseGate = new PauseGate(this);
     private final FailurePauses pauses = new FailurePauses();
-    private final PausedBeans pausedBeans = new PausedBeans(this);
-    private final EndpointRedo redo = new EndpointRedo(this);
+    private final TakeRules rules = new TakeRules(this);
+    private final BeanOutages outages;
+    private final RedoOrder redo;
     private final BacklogLoader loader = new BacklogLoader(this);
     private volatile MessageStateTable messages;
     private volatile EndpointConfig config;
@@ -54,6 +47,10 @@ final class DispatchMonitor {
     DispatchMonitor(DispatchContext context, EndpointConfig config) {
         this.context = context;
         this.config = config;
+        EndpointAccess access = new EndpointAccess(this);
+        this.outages = context.parts().outages().apply(access);
+        this.redo = context.parts().redo().apply(access);
+        this.turns = context.parts().turns().get();
         this.messages = new MessageStateTable(partitions, config.label());
         assignConsumers();
     }
@@ -62,12 +59,12 @@ final class DispatchMonitor {
         return pauseGate;
     }
 
-    EndpointRedo redo() {
+    RedoOrder redo() {
         return redo;
     }
 
-    PausedBeans pausedBeans() {
-        return pausedBeans;
+    BeanOutages outages() {
+        return outages;
     }
 
     Traffic traffic() {
@@ -104,6 +101,10 @@ final class DispatchMonitor {
         return messages;
     }
 
+    TakeRules rules() {
+        return rules;
+    }
+
     BacklogLoader loader() {
         return loader;
     }
@@ -124,7 +125,7 @@ final class DispatchMonitor {
         return waiting;
     }
 
-    RemoteTurns turns() {
+    SessionTurns turns() {
         return turns;
     }
 
@@ -164,7 +165,7 @@ final class DispatchMonitor {
         partitions.endAllClaims();
         removalRequests.cancelAll("a replay replaced the backlog");
         streak.reset();
-        pausedBeans.forgetMessages();
+        outages.forgetMessages();
         messages = new MessageStateTable(partitions, config.label());
         messages.free().reassignPartitions();
         flows.all().stream()
@@ -175,7 +176,7 @@ final class DispatchMonitor {
 
     /** Chooses the active flow of an exclusive endpoint, or assigns the partitions. A paused bean gives way to other consumers. */
     void assignConsumers() {
-        if (config.settings().accessType() == AccessType.EXCLUSIVE && pausedBeans.hasPaused()) {
+        if (config.settings().accessType() == AccessType.EXCLUSIVE && outages.hasPaused()) {
             flows.demotePaused();
         }
         int count = config.settings().partitionCount();
@@ -204,132 +205,6 @@ final class DispatchMonitor {
         }
     }
 
-    /** Whether groups or partitions restrict the order of delivery. */
-    boolean hasKeyOrder() {
-        return partitions.areUsed() || messages.groups().isUsed();
-    }
-
-    boolean isActive(EngineFlow flow) {
-        return whyInactive(flow) == null;
-    }
-
-    private @Nullable WaitReason whyInactive(EngineFlow flow) {
-        WaitReason reason = flows.whyInactive(flow, config.settings());
-        return reason == null && partitions.areUsed() && !partitions.hasAny(flow) ? WaitReason.NO_PARTITION : reason;
-    }
-
-    /** Returns whether a session may take a message if one is available. */
-    boolean mayTake(EngineSession session) {
-        return !loader.isLoading() && waitReason(session) == null && !mustYield(session);
-    }
-
-    /** Selectors, partitions and a session's own groups decide by themselves who gets a message. */
-    private boolean mustYield(EngineSession session) {
-        return turns.isContested()
-                && !redo.isActive()
-                && !partitions.areUsed()
-                && session.flow().scan() == null
-                && turns.mustYield(
-                        session,
-                        (long) messages.free().size() + messages.buffers().size(),
-                        other -> other.flow().scan() == null && waitReason(other) == null)
-                && messages.groups().nextFor(session) == FreeMessages.NONE;
-    }
-
-    /**
-     * Returns why a session may not take a message in its turn, or null. A session waits until its failed or returned
-     * message is back on the endpoint. On an exclusive endpoint it also waits for the deliveries of other flows to end,
-     * and for the outcome of slots whose deliveries are gone. Later messages would otherwise overtake them.
-     */
-    private @Nullable WaitReason waitReason(EngineSession session) {
-        WaitReason reason = session.isEnded() ? WaitReason.CLOSED : endpointWaitReason();
-        if (reason == null) {
-            reason = flowWaitReason(session.flow());
-        }
-        return reason == null ? sessionWaitReason(session) : reason;
-    }
-
-    private @Nullable WaitReason endpointWaitReason() {
-        if (redo.isStopped()) {
-            return WaitReason.RECOVERY;
-        }
-        if (pauseGate.isClosed()) {
-            return WaitReason.RESTORE_POINT;
-        }
-        return context.mayPresent().getAsBoolean() ? null : WaitReason.OWNERSHIP_UNCONFIRMED;
-    }
-
-    private @Nullable WaitReason flowWaitReason(EngineFlow flow) {
-        WaitReason inactive = whyInactive(flow);
-        if (inactive != null) {
-            return inactive;
-        }
-        if (pauses.isPaused(flow) || awaitsRetry(flow)) {
-            return WaitReason.FAILURE_BACKOFF;
-        }
-        return flow.hasCapacity(config.settings().maxDeliveredUnackedMsgsPerFlow())
-                ? null
-                : WaitReason.UNACKNOWLEDGED_LIMIT;
-    }
-
-    /** Whether the flow waits for a delayed message in order to keep its order. */
-    boolean awaitsRetry(EngineFlow flow) {
-        return !messages.retries().isEmpty() && keepsOrderDuringDelays(flow);
-    }
-
-    /** Several sessions or competing consumers have no order to keep, and partitions keep only that of each key. */
-    boolean keepsOrderDuringDelays(EngineFlow flow) {
-        EndpointSettings settings = config.settings();
-        boolean hasOneOrder = settings.accessType() == AccessType.EXCLUSIVE
-                ? flow.sessions().size() == 1
-                : flow.isSerialBean() && !flows.compete(settings) && !partitions.areUsed();
-        return hasOneOrder && settings.get(EndpointAttributes.REDELIVERY_DELAY_ORDER_ENABLED);
-    }
-
-    /** A failing bean looks for {@link UntriedFirst untried messages}, so its retries keep their turn until it has succeeded. */
-    RetryTurn retryTurn(EngineFlow flow) {
-        OutageRule rule = flow.outageRule();
-        if (keepsOrderDuringDelays(flow) || redo.beansTakeTurns() || (rule != null && rule.keepsPlace())) {
-            return RetryTurn.BY_POSITION;
-        }
-        return flow.isFailing() ? RetryTurn.YIELD : flow.retryShare().turn();
-    }
-
-    private @Nullable WaitReason sessionWaitReason(EngineSession session) {
-        OutageRule rule = session.flow().outageRule();
-        if (rule != null && rule.pause.blocks(session)) {
-            return WaitReason.CONSUMER_PAUSED;
-        }
-        if (redo.blocks(session)) {
-            return WaitReason.RECOVERY;
-        }
-        if (messages.soloAttempts().blocks(session)) {
-            return WaitReason.SOLO_ATTEMPT;
-        }
-        if (messages.claims().mustReturnBefore(session)) {
-            return WaitReason.MESSAGE_RETURNING;
-        }
-        boolean follows = config.settings().accessType() == AccessType.EXCLUSIVE
-                && (messages.claims().isRunningElsewhere(session)
-                        || messages.undeliverable().awaitsSlot());
-        return follows ? WaitReason.PREVIOUS_CONSUMER : null;
-    }
-
-    /** Returns the reasons that apply to the endpoint, and the first that applies to each flow or else to its first session. */
-    Set<WaitReason> waitReasons() {
-        Set<WaitReason> reasons = EnumSet.noneOf(WaitReason.class);
-        Optional.ofNullable(endpointWaitReason()).ifPresent(reasons::add);
-        if (!config.settings().egressEnabled()) {
-            reasons.add(WaitReason.EGRESS_DISABLED);
-        }
-        for (EngineFlow flow : flows.all()) {
-            Optional.ofNullable(flowWaitReason(flow))
-                    .or(() -> flow.sessions().stream().findFirst().map(this::sessionWaitReason))
-                    .ifPresent(reasons::add);
-        }
-        return reasons;
-    }
-
     /** Returns all waiting sessions if a message was returned, and otherwise one that can take a message. */
     List<EngineSession> sessionsToWake() {
         boolean pauseEnded = pauses.endObsolete(messages);
@@ -339,7 +214,7 @@ final class DispatchMonitor {
         if (waiting.isEmpty() || !messages.hasAny()) {
             return List.of();
         }
-        EngineSession next = waiting.signalFirst(session -> messages.hasAnyFor(session) && mayTake(session));
+        EngineSession next = waiting.signalFirst(session -> messages.hasAnyFor(session) && rules.mayTake(session));
         return next == null ? List.of() : List.of(next);
     }
 

@@ -87,16 +87,20 @@ public final class EndpointDispatch {
         return remoteReturns;
     }
 
-    PausedBeans pausedBeans() {
-        return monitor.pausedBeans();
+    BeanOutages outages() {
+        return monitor.outages();
+    }
+
+    FailureJudge judge() {
+        return new FailureJudge(monitor);
     }
 
     /** Decides what the rollback of its prepared acknowledgement costs a message. This may pause the bean that has it. */
     public FailureVerdict judgeRollback(AckRef ack) {
-        return pausedBeans().judgeRollback(ack);
+        return judge().judgeRollback(ack);
     }
 
-    public EndpointRedo redo() {
+    public RedoOrder redo() {
         return monitor.redo();
     }
 
@@ -161,7 +165,7 @@ public final class EndpointDispatch {
             return monitor.messages().free().hiddenCopies().size() == 0
                     && monitor.flows().all().stream()
                             .flatMap(flow -> flow.sessions().stream())
-                            .anyMatch(session -> monitor.mayTake(session)
+                            .anyMatch(session -> monitor.rules().mayTake(session)
                                     && !monitor.messages().hasAnyFor(session));
         }
     }
@@ -185,7 +189,7 @@ public final class EndpointDispatch {
     void unbind(EngineFlow flow) {
         monitor.changeAndWakeAll(() -> {
             monitor.flows().remove(flow);
-            monitor.pausedBeans().unbound(flow);
+            monitor.outages().unbound(flow);
             monitor.assignConsumers();
             if (flow.scan() != null) {
                 monitor.messages().free().removeScan(flow.scan());
@@ -197,7 +201,7 @@ public final class EndpointDispatch {
 
     boolean isActive(EngineFlow flow) {
         synchronized (monitor) {
-            return monitor.isActive(flow);
+            return monitor.rules().isActive(flow);
         }
     }
 
@@ -206,7 +210,9 @@ public final class EndpointDispatch {
         synchronized (monitor) {
             return monitor.flows().all().stream()
                     .map(flow -> flow.view(
-                            config(), monitor.isActive(flow), monitor.messages().buffers()::sizeOf))
+                            config(),
+                            monitor.rules().isActive(flow),
+                            monitor.messages().buffers()::sizeOf))
                     .sorted(Comparator.comparingLong(FlowView::id))
                     .toList();
         }
@@ -365,7 +371,7 @@ public final class EndpointDispatch {
     public List<ConsumerOverride> activeOverrides() {
         synchronized (monitor) {
             return monitor.flows().all().stream()
-                    .filter(monitor::isActive)
+                    .filter(monitor.rules()::isActive)
                     .map(flow -> new ConsumerOverride(flow.clientName(), flow.redeliveryOverride()))
                     .toList();
         }

@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.deliver;
 
-import io.reprise.broker.engine.deliver.order.HiddenCopies;
 import io.reprise.broker.engine.log.Consumption;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Redo;
@@ -8,6 +7,7 @@ import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.replay.ReplayState;
+import io.reprise.broker.model.spi.consumer.RedoBatch;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,15 +22,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An endpoint's part in a replay that follows the order of consumption, and in a recovery [LOG.md L45]. The order of the copies is not
- * stored with them, so the feeder supplies it after each batch and after a restart. Changes need the {@link DispatchMonitor}, which the
- * public methods take. The {@link RecoveryGate} reads without it.
+ * stored with them, so the feeder supplies it after each batch and after a restart. Changes need the dispatch monitor, which the
+ * methods for the feeder and the recovery take. The {@link RecoveryGate} reads without it.
  */
-public final class EndpointRedo {
+public final class EndpointRedo implements RedoOrder {
 
     /** With this many copies waiting, the feeder has nothing to do. */
     private static final int STOCK = 500;
 
-    private final DispatchMonitor monitor;
+    private final EndpointAccess endpoint;
     private final TransactionTimes times = new TransactionTimes();
     private final Map<Long, RedoStep> byMsgId = new ConcurrentHashMap<>(0);
     private final NavigableMap<Long, RedoStep> unfinished = new ConcurrentSkipListMap<>();
@@ -46,14 +46,18 @@ public final class EndpointRedo {
 
     private volatile @Nullable RecoveryGate gate;
 
-    EndpointRedo(DispatchMonitor monitor) {
-        this.monitor = monitor;
+    public EndpointRedo(EndpointAccess endpoint) {
+        this.endpoint = endpoint;
+    }
+
+    public static EndpointRedo of(EndpointDispatch endpoint) {
+        return (EndpointRedo) endpoint.redo();
     }
 
     // ---- Committed changes ----
 
-    /** Called before the endpoint's messages are loaded. */
-    void reset(EndpointState state) {
+    @Override
+    public void reset(EndpointState state) {
         knownOrder = 0;
         byMsgId.clear();
         unfinished.clear();
@@ -69,32 +73,30 @@ public final class EndpointRedo {
         }
     }
 
-    void expect(long copyMsgId) {
+    @Override
+    public void expect(long copyMsgId) {
         if (isActive()) {
-            copies().expect(copyMsgId, isSerial());
+            endpoint.copies().expect(copyMsgId, isSerial());
         }
     }
 
-    void joined(EndpointState state) {
-        copies().revealAll().forEach(this::updateRank);
+    @Override
+    public void joined(EndpointState state) {
+        endpoint.copies().revealAll().forEach(endpoint::updateRank);
         byMsgId.clear();
         unfinished.clear();
         replay = state.replay();
         knownOrder = Long.MAX_VALUE;
     }
 
-    private void updateRank(long copyMsgId) {
-        monitor.messages().groups().updateRank(copyMsgId);
-        monitor.messages().blockedKeys().updateRank(copyMsgId);
-    }
-
-    void removed(long msgId, boolean acknowledged) {
-        EngineDelivery delivery = monitor.messages().claims().deliveryOf(msgId);
-        TransactionTimes.Submission submission = delivery == null ? null : delivery.submission();
+    @Override
+    public void removed(long msgId, boolean acknowledged) {
+        EngineDelivery delivery = endpoint.deliveryOf(msgId);
+        Submission submission = delivery == null ? null : delivery.submission();
         if (acknowledged && submission != null) {
             times.committed(submission, System.nanoTime());
         }
-        if (delivery != null && beansTakeTurns() && monitor.backlogs().isCopy(msgId)) {
+        if (delivery != null && beansTakeTurns() && endpoint.backlogs().isCopy(msgId)) {
             committingMsgId = delivery.session().beanCommit().unfinishedMsgId().orElse(0);
         }
         if (!recovered.isEmpty()) {
@@ -116,10 +118,11 @@ public final class EndpointRedo {
     }
 
     /** A copy can fail after {@link #reportedCommitted}, because only its slot decides. */
-    void failed(long msgId) {
+    @Override
+    public void failed(long msgId) {
         RedoStep step = step(msgId);
         RecoveryGate current = gate;
-        if (step != null && monitor.messages().claims().deliveryOf(msgId) == null) {
+        if (step != null && endpoint.deliveryOf(msgId) == null) {
             step.delivery = null;
             unfinished.put(step.order(), step);
             if (current != null && isSerial()) {
@@ -130,16 +133,17 @@ public final class EndpointRedo {
 
     // ---- Deliveries ----
 
-    void handedOut(EngineDelivery delivery) {
+    @Override
+    public void handedOut(EngineDelivery delivery) {
         RedoStep step = step(delivery.msgId());
         if (step != null) {
             step.delivery = delivery;
         }
     }
 
-    /** Lets the next transaction begin before this one's slot is folded. Takes the monitor. */
-    void reportedCommitted(EngineDelivery delivery) {
-        synchronized (monitor) {
+    @Override
+    public void reportedCommitted(EngineDelivery delivery) {
+        synchronized (endpoint.lock()) {
             RedoStep step = step(delivery.msgId());
             if (step != null && step.delivery == delivery) {
                 finish(step, true);
@@ -150,8 +154,8 @@ public final class EndpointRedo {
         }
     }
 
-    /** Whether a recovery, or the order of a single replay, keeps the session from taking a message. */
-    boolean blocks(EngineSession session) {
+    @Override
+    public boolean blocks(EngineSession session) {
         RecoveryGate current = gate;
         if (current == null) {
             return beansTakeTurns() && session.beanCommit().isBean() && anotherBeanHasCopy(session);
@@ -159,37 +163,38 @@ public final class EndpointRedo {
         if (isStopped()) {
             return true;
         }
-        RedoStep offered = isSerial() ? step(copies().first()) : null;
+        RedoStep offered = isSerial() ? step(endpoint.copies().first()) : null;
         return offered != null && !current.admits(session, offered);
     }
 
-    /** Other consumers do not, because they may hold a message until they get the next. */
-    boolean beansTakeTurns() {
+    /** Other consumers take no turns, because they may hold a message until they get the next. */
+    @Override
+    public boolean beansTakeTurns() {
         Redo redo = replay.scope().redo();
         return redo != null
                 && redo.kind() == Redo.Kind.ORDERED_REPLAY
-                && monitor.backlogs().replayGeneration() != 0;
+                && endpoint.backlogs().replayGeneration() != 0;
     }
 
     private boolean anotherBeanHasCopy(EngineSession session) {
         BiPredicate<EngineSession, Long> precedes = (other, msgId) -> other != session
                 && other.beanCommit().isBean()
-                && (msgId == committingMsgId || monitor.backlogs().isCopy(msgId));
-        return monitor.messages().claims().anyMatches(precedes)
-                || monitor.flows().all().stream()
+                && (msgId == committingMsgId || endpoint.backlogs().isCopy(msgId));
+        return endpoint.anyClaimMatches(precedes)
+                || endpoint.flows().stream()
                         .flatMap(flow -> flow.sessions().stream())
                         .anyMatch(other -> other.beanCommit().unfinishedMsgId().stream()
                                 .anyMatch(msgId -> precedes.test(other, msgId)));
     }
 
-    /** Whether a recovery lets the endpoint deliver nothing at all. */
+    @Override
     public boolean isStopped() {
         RecoveryGate current = gate;
         return current != null && !(isActive() && current.redoes(this));
     }
 
-    /** Whether the next transaction waits for this copy. */
-    boolean awaits(long msgId) {
+    @Override
+    public boolean awaits(long msgId) {
         RedoStep step = isSerial() ? step(msgId) : null;
         return step != null && unfinished.containsKey(step.order());
     }
@@ -219,7 +224,7 @@ public final class EndpointRedo {
                 || (isSerial() && current.head().filter(first.original::equals).isEmpty())) {
             return 0;
         }
-        long nowMillis = monitor.context().clock().millis();
+        long nowMillis = endpoint.context().clock().millis();
         if (first.dueMillis == 0) {
             first.dueMillis = nowMillis;
         }
@@ -231,31 +236,36 @@ public final class EndpointRedo {
         return Optional.ofNullable(unfinishedAfter(0)).map(step -> step.original.msgId());
     }
 
-    boolean mayHaveBeenDelivered(long copyMsgId) {
+    @Override
+    public boolean mayHaveBeenDelivered(long copyMsgId) {
         return recovered.contains(copyMsgId);
     }
 
-    /** Returns the dead-letter details that a consumer sees. Does not need the monitor. */
-    @Nullable
-    DeadLetter deadLetter(MessageSlot slot) {
+    @Override
+    public @Nullable DeadLetter deadLetter(MessageSlot slot) {
         RedoStep step = step(slot.msgId());
         return step == null ? slot.deadLetter() : step.original.deadLetter();
     }
 
-    /** Returns the acknowledgement that a copy repeats; null for another message. Does not need the monitor. */
-    @Nullable
-    Consumption original(long msgId) {
+    @Override
+    public @Nullable Consumption original(long msgId) {
         RedoStep step = step(msgId);
         return step == null ? null : step.original;
     }
 
-    /** Signals a session whose turn has come. Must be called outside every monitor. */
-    void wakeNext() {
+    @Override
+    public @Nullable RedoBatch batchFrom(EngineDelivery first) {
+        RecoveryGate current = gate;
+        return current != null && current.batchSize() > 0 ? new EngineRedoBatch(current, first) : null;
+    }
+
+    @Override
+    public void wakeNext() {
         RecoveryGate current = gate;
         if (current != null) {
             current.wakeNext();
         } else if (beansTakeTurns()) {
-            monitor.change(() -> {});
+            endpoint.change(() -> {});
         }
     }
 
@@ -267,14 +277,14 @@ public final class EndpointRedo {
      * @param throughOrder no copy up to this order is still to come
      */
     public void setOrder(int generation, List<Consumption> originals, long throughOrder) {
-        monitor.changeAndWakeAll(() -> {
+        endpoint.changeAndWakeAll(() -> {
             if (generation == replay.generation() && isActive()) {
                 for (Consumption original : originals) {
-                    if (copies().setOrder(original.msgId(), original.order())) {
+                    if (endpoint.copies().setOrder(original.msgId(), original.order())) {
                         RedoStep step = new RedoStep(original);
                         byMsgId.put(original.msgId(), step);
                         unfinished.put(step.order(), step);
-                        updateRank(original.msgId());
+                        endpoint.updateRank(original.msgId());
                     }
                 }
                 knownOrder = Math.max(knownOrder, throughOrder);
@@ -283,13 +293,15 @@ public final class EndpointRedo {
         wakeNext();
     }
 
-    /** Whether the feeder can do nothing until more copies are consumed. */
+    @Override
     public boolean isStocked() {
         if (!isActive()) {
             return false;
         }
-        synchronized (monitor) {
-            return knownOrder == Long.MAX_VALUE ? gate != null && copies().isUsed() : copies().size() > STOCK;
+        synchronized (endpoint.lock()) {
+            return knownOrder == Long.MAX_VALUE
+                    ? gate != null && endpoint.copies().isUsed()
+                    : endpoint.copies().size() > STOCK;
         }
     }
 
@@ -325,26 +337,27 @@ public final class EndpointRedo {
 
     /** @param next null to release the endpoint */
     public void setGate(@Nullable RecoveryGate next) {
-        monitor.changeAndWakeAll(() -> gate = next);
+        endpoint.changeAndWakeAll(() -> gate = next);
     }
 
-    /** Whether a serial recovery is redoing the endpoint's work. */
+    @Override
     public boolean isSerial() {
         return isActive() && replay.scope().isSerial();
     }
 
-    boolean isActive() {
+    @Override
+    public boolean isActive() {
         return replay.scope().redo() != null && replay.state().holdsBack();
     }
 
-    /** Returns the replay as it was when it began, ended or released the waiting messages. */
-    EndpointReplay replay() {
+    @Override
+    public EndpointReplay replay() {
         return replay;
     }
 
     Optional<String> describeUnfinishedCommit() {
-        synchronized (monitor) {
-            return monitor.flows().describeUnfinishedCommit();
+        synchronized (endpoint.lock()) {
+            return endpoint.describeUnfinishedCommit();
         }
     }
 
@@ -358,16 +371,12 @@ public final class EndpointRedo {
         return next == null ? null : next.getValue();
     }
 
-    DispatchMonitor monitor() {
-        return monitor;
+    EndpointAccess access() {
+        return endpoint;
     }
 
     @Nullable
     RedoStep step(long msgId) {
         return byMsgId.isEmpty() ? null : byMsgId.get(msgId);
-    }
-
-    private HiddenCopies copies() {
-        return monitor.messages().free().hiddenCopies();
     }
 }

@@ -92,7 +92,7 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
 
     private volatile BatchRole batchRole = BatchRole.NONE;
     private volatile OptionalInt sendsBefore = OptionalInt.empty();
-    private volatile TransactionTimes.@Nullable Submission submission;
+    private volatile @Nullable Submission submission;
     /** The record to store in the log before presenting; null if none is needed. */
     private final @Nullable PendingDeliveryMark requiredMark;
     /** Whether the message was passed to application code, so that a failure counts as an attempt. */
@@ -145,9 +145,9 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
         return Objects.requireNonNull(message, "The content of a sent delivery is not retained");
     }
 
-    /** Moves the message into the returned object, so that its content is not kept in memory while the delivery is unsettled. */
-    SentDelivery detachContent() {
-        SentDelivery sent = new SentDelivery(this, message());
+    /** Returns the message and forgets it, so that its content is not kept in memory while the delivery is unsettled. */
+    Message detachContent() {
+        Message sent = message();
         message = null;
         return sent;
     }
@@ -286,7 +286,7 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
         outage = cause;
     }
 
-    /** Whether it was given to a paused bean; see {@link OutageRule}. */
+    /** Whether it was given to a paused bean, to see whether that works again. */
     boolean isProbe() {
         return probe;
     }
@@ -387,7 +387,7 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
         return joined;
     }
 
-    /** If it has extended an {@link EngineRedoBatch}, how many messages that transaction had sent by then. */
+    /** If it has extended a recovery's batch, how many messages that transaction had sent by then. */
     public OptionalInt sendsBefore() {
         return sendsBefore;
     }
@@ -399,11 +399,12 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
     /** Notes that its transaction begins to commit. The broker does not see when a remote consumer begins its work. */
     public void submitted(int acknowledgements) {
         if (presented && original == null) {
-            submission = new TransactionTimes.Submission(presentedNanos, System.nanoTime(), acknowledgements);
+            submission = new Submission(presentedNanos, System.nanoTime(), acknowledgements);
         }
     }
 
-    TransactionTimes.@Nullable Submission submission() {
+    @Nullable
+    Submission submission() {
         return submission;
     }
 
@@ -424,6 +425,11 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
     /** Returns how often the message was the oldest unsettled one on a lost connection (docs/guarantees.md). */
     int strikes() {
         return claimInfo.strikes().orElse(0);
+    }
+
+    /** See {@link RemoteReturns#returnDoubted}. */
+    void returnDoubted(boolean strike, boolean wasProbe) {
+        session.dispatch().remoteReturns().returnDoubted(this, strike, wasProbe);
     }
 
     /** Records that the connection has ended. The message is offered again only after the log has recorded that. */

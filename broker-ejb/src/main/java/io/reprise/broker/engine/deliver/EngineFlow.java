@@ -51,7 +51,7 @@ public abstract class EngineFlow
 
     private final List<EngineSession> sessions = new CopyOnWriteArrayList<>();
     private volatile @Nullable CachedPolicy policy;
-    private volatile @Nullable OutageRule outageRule;
+    private volatile @Nullable FlowOutage outage;
     private volatile boolean closed;
     private volatile Optional<FlowEnd> end = Optional.empty();
     private volatile Optional<String> webhookOutage = Optional.empty();
@@ -212,22 +212,22 @@ public abstract class EngineFlow
 
     @Override
     public void enableProbes(PausePolicy pausePolicy, Runnable onChange) {
-        dispatch.pausedBeans().enable(this, pausePolicy, onChange);
+        dispatch.outages().enable(this, pausePolicy, onChange);
     }
 
     @Override
     public Optional<ConsumerPause> pause() {
-        return dispatch.pausedBeans().pauseOf(this);
+        return Optional.ofNullable(outage).flatMap(FlowOutage::describePause);
     }
 
     @Override
     public void markOutage(long msgId, String cause) {
-        dispatch.pausedBeans().markOutage(this, msgId, cause);
+        dispatch.judge().markOutage(this, msgId, cause);
     }
 
     @Override
     public void resume() {
-        dispatch.pausedBeans().resume(this);
+        Optional.ofNullable(outage).ifPresent(FlowOutage::resumeByOperator);
     }
 
     @Override
@@ -243,27 +243,27 @@ public abstract class EngineFlow
 
     /** Returns null unless the consumer is a bean that can pause. */
     @Nullable
-    OutageRule outageRule() {
-        return outageRule;
+    FlowOutage outage() {
+        return outage;
     }
 
-    void outageRule(OutageRule rule) {
-        outageRule = rule;
+    void attachOutage(FlowOutage attached) {
+        outage = attached;
     }
 
     boolean isFailing() {
-        OutageRule rule = outageRule;
-        return rule != null && rule.isFailing();
+        FlowOutage current = outage;
+        return current != null && current.isFailing();
     }
 
     boolean isPaused() {
         return pausedUntilMillis() != 0;
     }
 
-    /** See {@link BeanPause#dueMillis}. Requires the dispatch monitor. */
+    /** See {@link FlowOutage#pausedUntilMillis}. Requires the dispatch monitor. */
     long pausedUntilMillis() {
-        OutageRule rule = outageRule;
-        return rule == null ? 0 : rule.pause.dueMillis();
+        FlowOutage current = outage;
+        return current == null ? 0 : current.pausedUntilMillis();
     }
 
     String clientName() {

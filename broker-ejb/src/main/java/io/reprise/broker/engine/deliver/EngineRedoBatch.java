@@ -59,7 +59,7 @@ final class EngineRedoBatch implements RedoBatch {
     /** A failing bean gets its messages singly, because they are its probes. */
     private boolean isFor(RedoStep step, EngineFlow flow) {
         return flow.dispatch().config().id() == step.original.endpointId()
-                && gate.redoes(flow.dispatch().redo())
+                && gate.redoes(EndpointRedo.of(flow.dispatch()))
                 && !flow.isFailing();
     }
 
@@ -82,7 +82,7 @@ final class EngineRedoBatch implements RedoBatch {
     RedoStep openStep() {
         EngineDelivery current = last;
         return current.isPresented() && !current.isVoided()
-                ? current.session().dispatch().redo().step(current.msgId())
+                ? EndpointRedo.of(current.session().dispatch()).step(current.msgId())
                 : null;
     }
 

@@ -21,6 +21,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.spi.consumer.ConsumerConnection;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.spi.consumer.DueSends;
@@ -31,7 +32,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -56,7 +56,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     private final WaitingSessions.Place place = new WaitingSessions.Place();
     private final BeanCommit beanCommit;
 
-    /** The sessions through which its {@link EngineRedoBatch}es take from other flows. They never wait, and their flows do not list them. */
+    /** The sessions through which its {@link RedoBatch}es take from other flows. They never wait, and their flows do not list them. */
     private final Map<EngineFlow, EngineSession> guests = new ConcurrentHashMap<>(0);
 
     private final AtomicReference<@Nullable Runnable> wakeUp = new AtomicReference<>();
@@ -67,7 +67,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     private volatile boolean takesTurns;
 
     private volatile long progressMillis;
-    private volatile @Nullable EngineConnection connection;
+    private volatile @Nullable ConsumerConnection connection;
 
     // Used only by the receiving thread.
     private @Nullable DueSends due;
@@ -95,11 +95,11 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         return dispatch.failures();
     }
 
-    void markRemote(EngineConnection remote) {
+    void markRemote(ConsumerConnection remote) {
         connection = remote;
     }
 
-    /** Whether it is certain to take the messages that other sessions leave for it; see {@link RemoteTurns}. */
+    /** Whether it is certain to take the messages that other sessions leave for it; see {@link SessionTurns}. */
     boolean takesTurns() {
         return takesTurns && !closed;
     }
@@ -216,9 +216,9 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         if (receive.isPoll()) {
             dispatcher.endFailurePause(flow);
         }
-        OutageRule rule = flow.outageRule();
-        EngineDelivery taken = rule != null && rule.isFailing()
-                ? dispatcher.untriedFirst(rule, this).take(receive.timedOut())
+        FlowOutage outage = flow.outage();
+        EngineDelivery taken = outage != null && outage.isFailing()
+                ? outage.take(this, receive.timedOut())
                 : takeNext(receive.timedOut());
         if (taken == null) {
             dispatch.redo().wakeNext();
@@ -301,6 +301,16 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
                 .toList();
     }
 
+    /** As {@link #present}, for a remote consumer: nothing is recorded in the log. */
+    boolean send(EngineDelivery delivery, Runnable onOutcome) {
+        return dispatcher.send(delivery, onOutcome);
+    }
+
+    /** Signals a session of the endpoint that can take a message. */
+    void forwardSignal() {
+        dispatcher.forwardSignal();
+    }
+
     @Override
     public boolean beginBatch(Delivery taken) {
         EngineDelivery engineDelivery = find(taken.token());
@@ -337,11 +347,8 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
             guests.values().stream().filter(EngineSession::isEnded).forEach(EngineSession::close);
             guests.values().removeIf(EngineSession::isClosed);
         }
-        return dispatch.redo()
-                .gate()
-                .filter(gate -> gate.batchSize() > 0)
-                .flatMap(gate -> Optional.ofNullable(find(first.token())).map(own -> new EngineRedoBatch(gate, own)))
-                .orElse(null);
+        EngineDelivery own = find(first.token());
+        return own == null ? null : dispatch.redo().batchFrom(own);
     }
 
     /** Returns this session, or its guest at another flow. */
@@ -589,7 +596,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
 
     void markFailed(EngineDelivery delivery) {
         dispatcher.beginReturn(delivery, DeliveryState.FAILED);
-        dispatch.pausedBeans().judge(delivery);
+        dispatch.judge().judge(delivery);
     }
 
     boolean wasClaimedAgain(EngineDelivery delivery) {

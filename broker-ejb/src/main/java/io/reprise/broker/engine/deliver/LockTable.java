@@ -19,8 +19,9 @@ public final class LockTable {
     private final AtomicLong term = new AtomicLong(ThreadLocalRandom.current().nextLong());
     private @Nullable String endReason;
 
-    LockTable(DeliveryTokens tokens) {
-        fence = new Fence(tokens.next());
+    /** @param token a delivery token of this ownership epoch */
+    LockTable(long token) {
+        fence = new Fence(token);
     }
 
     /** See {@link io.reprise.broker.model.spi.CoordinationSpi#tryLock}. Never blocks. */

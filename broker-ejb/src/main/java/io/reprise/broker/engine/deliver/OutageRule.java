@@ -5,12 +5,16 @@ import io.reprise.broker.engine.deliver.failure.FailedMessages.Failure;
 import io.reprise.broker.engine.deliver.failure.FailureVerdict;
 import io.reprise.broker.engine.deliver.failure.StoredPause;
 import io.reprise.broker.model.endpoint.AccessType;
+import io.reprise.broker.model.management.ConsumerPause;
 import io.reprise.broker.model.spi.consumer.ConsecutiveFailures;
 import io.reprise.broker.model.spi.consumer.PausePolicy;
 import io.reprise.broker.model.work.ExponentialBackoff;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what a failure costs a bean and its message [ADR 46]. Guarded by the {@link DispatchMonitor}.
+ * Decides what a failure costs a bean and its message [ADR 46]. Guarded by the dispatch monitor.
  *
  * <ol>
  *   <li>A failing message steps aside, unless order forbids that.
@@ -18,7 +22,7 @@ import io.reprise.broker.model.work.ExponentialBackoff;
  *   <li>An outage never counts. After a pause, another failure counts only if a success {@linkplain FailedMessages blames} the message.
  * </ol>
  */
-final class OutageRule {
+final class OutageRule implements FlowOutage {
     /** For a bean that sets no number of failures. */
     private static final int DEFAULT_OUTAGES_IN_A_ROW = 5;
 
@@ -28,13 +32,14 @@ final class OutageRule {
     private static final long FIRST_DELAY_MILLIS = 1_000;
     private static final long MAX_DELAY_MILLIS = 240_000;
 
+    final PausedBeans beans;
     final EngineFlow flow;
     final PausePolicy policy;
     final Runnable onChange;
     final FailedMessages failed = new FailedMessages();
     final ConsecutiveFailures streak;
     final BeanPause pause;
-    private final DispatchMonitor monitor;
+    private final EndpointAccess endpoint;
     private final int streakLimit;
 
     /** The outage that the bean has reported since its last success; empty if there is none. */
@@ -46,14 +51,15 @@ final class OutageRule {
     private boolean triedNewest;
     private volatile boolean failing;
 
-    OutageRule(DispatchMonitor monitor, EngineFlow flow, PausePolicy policy, Runnable onChange) {
-        this.monitor = monitor;
+    OutageRule(EndpointAccess endpoint, PausedBeans beans, EngineFlow flow, PausePolicy policy, Runnable onChange) {
+        this.endpoint = endpoint;
+        this.beans = beans;
         this.flow = flow;
         this.policy = policy;
         this.onChange = onChange;
         this.streakLimit = policy.failures() == 0 ? DEFAULT_OUTAGES_IN_A_ROW : policy.failures();
         this.streak = new ConsecutiveFailures(streakLimit);
-        this.pause = new BeanPause(monitor, this);
+        this.pause = new BeanPause(endpoint, this);
     }
 
     /** Identifies the bean on its endpoint, on every node and after a restart. */
@@ -61,7 +67,30 @@ final class OutageRule {
         return policy.bean() + "/" + flow.selector().hashCode();
     }
 
-    FailureVerdict judge(EngineDelivery delivery) {
+    @Override
+    public boolean blocks(EngineSession session) {
+        return pause.blocks(session);
+    }
+
+    @Override
+    public long pausedUntilMillis() {
+        return pause.dueMillis();
+    }
+
+    @Override
+    public Optional<ConsumerPause> describePause() {
+        synchronized (endpoint.lock()) {
+            return pause.view();
+        }
+    }
+
+    @Override
+    public @Nullable EngineDelivery take(EngineSession session, BooleanSupplier timedOut) {
+        return new UntriedFirst(endpoint, this, session).take(timedOut);
+    }
+
+    @Override
+    public FailureVerdict judge(EngineDelivery delivery) {
         boolean isOutage = !delivery.outage().isEmpty();
         if (delivery.isBatched() && !isOutage) {
             return FailureVerdict.UNCOUNTED;
@@ -80,7 +109,7 @@ final class OutageRule {
 
     /** Stale successes must do for a message that holds up its group or key, because no new one may be possible. */
     private boolean mayBlame(EngineDelivery delivery) {
-        return !failed.suggestOutage() || monitor.messages().holdsUpKey(delivery.msgId());
+        return !failed.suggestOutage() || endpoint.holdsUpKey(delivery.msgId());
     }
 
     private void updatePause(EngineDelivery delivery, Failure failure) {
@@ -90,7 +119,7 @@ final class OutageRule {
             failing = true;
         }
         outage = isOutage ? delivery.outage() : outage;
-        long elsewhere = monitor.pausedBeans().failuresOfTwins(this);
+        long elsewhere = beans.failuresOfTwins(this);
         boolean inARow = !failure.blamed()
                 && mayPause
                 && (streak.recordFailure(delivery.msgId()) || streak.isTooLongWith(elsewhere));
@@ -107,8 +136,7 @@ final class OutageRule {
 
     /** Messages that wait for its group or key look available, but then the same message comes again. */
     private boolean isLastToTry(EngineDelivery delivery, Failure failure) {
-        return failsAlone(delivery, failure)
-                || (runsAlone(delivery) && !monitor.messages().hasAnyFor(delivery.session()));
+        return failsAlone(delivery, failure) || (runsAlone(delivery) && !endpoint.hasAnyFor(delivery.session()));
     }
 
     private boolean failsAlone(EngineDelivery delivery, Failure failure) {
@@ -117,9 +145,7 @@ final class OutageRule {
 
     /** A prepared delivery is no longer in flight. */
     private boolean runsAlone(EngineDelivery delivery) {
-        boolean prepared =
-                monitor.messages().claims().preparedBy(delivery.session()).contains(delivery.msgId());
-        return flow.inFlight() <= (prepared ? 0 : 1);
+        return flow.inFlight() <= (endpoint.isPrepared(delivery) ? 0 : 1);
     }
 
     /** A bean without a failure limit names all its outages. A message that fails alone would otherwise wait for ever. */
@@ -165,6 +191,17 @@ final class OutageRule {
         pause.resume();
     }
 
+    /** An operator's word is worth one success, so that resuming again and again gets rid of poison messages. */
+    @Override
+    public void resumeByOperator() {
+        endpoint.change(() -> {
+            if (pause.isPaused()) {
+                failed.succeeded(endpoint.context().tokens().next());
+            }
+            resume();
+        });
+    }
+
     private void endStreak() {
         streak.reset();
         outage = "";
@@ -179,8 +216,8 @@ final class OutageRule {
         }
     }
 
-    /** Whether {@link UntriedFirst} chooses the next message. Does not need the monitor. */
-    boolean isFailing() {
+    @Override
+    public boolean isFailing() {
         return failing || pause.isPaused();
     }
 
@@ -193,15 +230,15 @@ final class OutageRule {
         triedNewest = newest;
     }
 
-    /** Whether no message may overtake a failed one. */
-    boolean keepsPlace() {
-        return isOrdered() || monitor.redo().isSerial() || monitor.redo().beansTakeTurns();
+    @Override
+    public boolean keepsPlace() {
+        return isOrdered() || endpoint.redo().isSerial() || endpoint.redo().beansTakeTurns();
     }
 
     /** Whether the bean is promised the order of the whole endpoint (docs/guarantees.md). */
     private boolean isOrdered() {
-        boolean returnsAtOnce = monitor.config().settings().accessType() == AccessType.EXCLUSIVE
+        boolean returnsAtOnce = endpoint.config().settings().accessType() == AccessType.EXCLUSIVE
                 && flow.policy().backoffMillis(1) == 0;
-        return policy.serial() && (returnsAtOnce || monitor.keepsOrderDuringDelays(flow));
+        return policy.serial() && (returnsAtOnce || endpoint.keepsOrderDuringDelays(flow));
     }
 }

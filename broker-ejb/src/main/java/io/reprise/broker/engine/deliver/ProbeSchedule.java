@@ -3,8 +3,7 @@ package io.reprise.broker.engine.deliver;
 import java.time.Duration;
 
 /**
- * When a paused bean gets its next <em>probe</em>: a single message, to see whether it works again. It lasts for one pause. Guarded by the
- * {@link DispatchMonitor}.
+ * When a paused bean gets its next <em>probe</em>: a single message, to see whether it works again. It lasts for one pause. Guarded by the dispatch monitor.
  */
 final class ProbeSchedule {
     static final long NEVER = Long.MAX_VALUE;
@@ -20,13 +19,15 @@ final class ProbeSchedule {
 
     private record Probed(EngineDelivery probe, long stalledMillis) implements State {}
 
-    private final DispatchMonitor monitor;
+    private final EndpointAccess endpoint;
+    private final Runnable onDue;
     private State state = new NoProbeYet();
     private long intervalEndMillis;
     private int earlyProbes;
 
-    ProbeSchedule(DispatchMonitor monitor) {
-        this.monitor = monitor;
+    ProbeSchedule(EndpointAccess endpoint, Runnable onDue) {
+        this.endpoint = endpoint;
+        this.onDue = onDue;
     }
 
     void waitUntil(long millis) {
@@ -40,9 +41,9 @@ final class ProbeSchedule {
     private void setTimer(long dueMillis) {
         long delayMillis = dueMillis - nowMillis();
         if (delayMillis > 0) {
-            monitor.context().timer().schedule(delayMillis, () -> {
+            endpoint.context().timer().schedule(delayMillis, () -> {
                 setTimer(dueMillis);
-                monitor.pausedBeans().offerProbes();
+                onDue.run();
             });
         }
     }
@@ -70,7 +71,7 @@ final class ProbeSchedule {
     }
 
     private boolean isRunning(EngineDelivery probe) {
-        return !probe.isJudged() && monitor.messages().claims().deliveryOf(probe.msgId()) == probe;
+        return !probe.isJudged() && endpoint.deliveryOf(probe.msgId()) == probe;
     }
 
     boolean isDue() {
@@ -98,6 +99,6 @@ final class ProbeSchedule {
     }
 
     private long nowMillis() {
-        return monitor.context().clock().millis();
+        return endpoint.context().clock().millis();
     }
 }

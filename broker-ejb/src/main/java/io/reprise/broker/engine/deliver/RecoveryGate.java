@@ -183,8 +183,8 @@ public final class RecoveryGate {
     public void wakeNext() {
         RedoStep next = firstUntaken(holder -> true);
         for (EndpointRedo endpoint : generations.keySet()) {
-            if (next != null && endpoint.monitor().config().id() == next.original.endpointId()) {
-                endpoint.monitor().change(() -> {});
+            if (next != null && endpoint.access().config().id() == next.original.endpointId()) {
+                endpoint.access().change(() -> {});
             }
         }
     }

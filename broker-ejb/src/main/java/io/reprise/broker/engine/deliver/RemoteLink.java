@@ -19,7 +19,7 @@ final class RemoteLink implements RemoteSession {
     private final EngineConnection connection;
     private final ProbeGate gate;
     private final EngineSession session;
-    private final RemoteReturns returns;
+
     private final Set<EngineDelivery> open = new LinkedHashSet<>();
     private @Nullable Runnable wakeUp;
     private volatile boolean draining;
@@ -30,7 +30,6 @@ final class RemoteLink implements RemoteSession {
         this.gate = gate;
         this.session = session;
         session.markRemote(connection);
-        this.returns = session.dispatch().remoteReturns();
     }
 
     @Override
@@ -85,11 +84,11 @@ final class RemoteLink implements RemoteSession {
                     next.release();
                     return null;
                 }
-                if (session.dispatch().sessionDispatcher().send(next, () -> answered(next))) {
+                if (session.send(next, () -> answered(next))) {
                     open.add(next);
                     gate.sent(this, next);
                     drainsEmpty = false;
-                    return next.detachContent();
+                    return new SentDelivery(next, next.detachContent());
                 }
                 next.release();
             }
@@ -185,7 +184,7 @@ final class RemoteLink implements RemoteSession {
             delivery.enlist();
             connection.enlisted().add(delivery);
             session.flow().addEnlisted(1);
-            session.dispatch().sessionDispatcher().forwardSignal();
+            session.forwardSignal();
         }
     }
 
@@ -202,14 +201,14 @@ final class RemoteLink implements RemoteSession {
 
     /**
      * Returns the unsettled deliveries to the endpoint after a lost connection. The loss is attributed to the oldest
-     * (see {@link RemoteDeliveryHistory}), unless the broker itself ended the flow. A delivery that cannot have
+     * (a <em>strike</em>), unless the broker itself ended the flow. A delivery that cannot have
      * reached the client is left for {@link #close} to release.
      */
     void doubtOpen(boolean blame) {
         boolean strike = blame && session.flow().end().isEmpty();
         for (EngineDelivery delivery :
                 open.stream().filter(connection::mayHaveReachedClient).toList()) {
-            returns.returnDoubted(delivery, strike, gate.isProbe(delivery));
+            delivery.returnDoubted(strike, gate.isProbe(delivery));
             answered(delivery);
             strike = false;
         }

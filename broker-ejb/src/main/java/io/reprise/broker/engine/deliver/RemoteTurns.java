@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  * first session to wake must not take a whole burst. Each takes its round-robin share in one go, which needs no thread switch per message.
  * Guarded by the {@link DispatchMonitor}.
  */
-final class RemoteTurns {
+public final class RemoteTurns implements SessionTurns {
     /** Bounds the work per message. With more sessions than this, the shares are less even. */
     private static final int MAX_COMPARED = 64;
 
@@ -27,26 +27,31 @@ final class RemoteTurns {
 
     private record Share(long position, long messages) {}
 
-    void join(EngineSession session) {
+    @Override
+    public void join(EngineSession session) {
         shares.computeIfAbsent(session, joined -> new Share(nextPosition++, 0));
     }
 
-    void leave(EngineSession session) {
+    @Override
+    public void leave(EngineSession session) {
         Share share = shares.remove(session);
         if (share != null) {
             served.remove(share.position());
         }
     }
 
-    boolean isEmpty() {
+    @Override
+    public boolean isEmpty() {
         return shares.isEmpty();
     }
 
-    boolean isContested() {
+    @Override
+    public boolean isContested() {
         return shares.size() > 1;
     }
 
-    void taken(EngineSession session, boolean lastMessage) {
+    @Override
+    public void taken(EngineSession session, boolean lastMessage) {
         Share share = shares.get(session);
         if (share != null) {
             shares.put(session, new Share(share.position(), share.messages() + 1));
@@ -82,7 +87,8 @@ final class RemoteTurns {
      * Whether all available messages are due to other sessions. That is never so for a session that has acknowledged everything, so a
      * stalled session cannot keep messages from an idle one.
      */
-    boolean mustYield(EngineSession session, long available, Predicate<EngineSession> mayTake) {
+    @Override
+    public boolean mustYield(EngineSession session, long available, Predicate<EngineSession> mayTake) {
         Share own = shares.get(session);
         if (own == null || session.flow().inFlight() == 0) {
             return false;

@@ -54,12 +54,12 @@ final class SessionDispatcher {
             if (session.takesTurns()) {
                 monitor.turns().join(session);
             }
-            boolean mayTake = monitor.mayTake(session) && session.flow().scan() == null;
+            boolean mayTake = monitor.rules().mayTake(session) && session.flow().scan() == null;
             msgId = mayTake
                     ? monitor.messages()
                             .claimNext(
                                     session,
-                                    monitor.retryTurn(session.flow()),
+                                    monitor.rules().retryTurn(session.flow()),
                                     prefetch(session),
                                     monitor.waiting().idleCount())
                     : FreeMessages.NONE;
@@ -84,7 +84,7 @@ final class SessionDispatcher {
     /** Claims a message out of turn. Returns false if it is no longer free, or the session may not take one now. */
     boolean claim(EngineSession session, long msgId) {
         return monitor.tryChange(
-                () -> monitor.mayTake(session) && monitor.messages().claimFree(session, msgId));
+                () -> monitor.rules().mayTake(session) && monitor.messages().claimFree(session, msgId));
     }
 
     /** Prefetching is off while any flow has a selector, because selectors see only free messages, while sessions take turns, for a failing bean and in a redo. */
@@ -103,10 +103,11 @@ final class SessionDispatcher {
     SelectorScan.@Nullable Step peek(EngineSession session, SelectorScan scan) {
         synchronized (monitor) {
             monitor.waiting().clearSignal(session);
-            if (!monitor.mayTake(session)) {
+            if (!monitor.rules().mayTake(session)) {
                 return null;
             }
-            SelectorScan.Step step = monitor.messages().peek(session, scan, monitor.retryTurn(session.flow()));
+            SelectorScan.Step step =
+                    monitor.messages().peek(session, scan, monitor.rules().retryTurn(session.flow()));
             monitor.waiting().caughtUp |= step == null;
             return step;
         }
@@ -135,7 +136,7 @@ final class SessionDispatcher {
                 toWake = monitor.waiting()
                         .signalFirst(other -> other.flow().scan() != null
                                 && matching.contains(other.flow().scan())
-                                && monitor.mayTake(other));
+                                && monitor.rules().mayTake(other));
             }
         }
         if (toWake != null) {
@@ -146,7 +147,7 @@ final class SessionDispatcher {
     /** Claims a matching message. Returns false if it is no longer free, or the session may not take one now. */
     boolean claimMatching(EngineSession session, SelectorScan scan, long msgId) {
         return monitor.tryChange(() -> {
-            if (!monitor.mayTake(session)) {
+            if (!monitor.rules().mayTake(session)) {
                 scan.rescan(monitor.messages().free(), msgId);
                 return false;
             }
@@ -189,7 +190,7 @@ final class SessionDispatcher {
     boolean registerWaiting(EngineSession session) {
         synchronized (monitor) {
             if (session.isEnded()
-                    || monitor.mayTake(session) && monitor.messages().hasAnyFor(session)) {
+                    || monitor.rules().mayTake(session) && monitor.messages().hasAnyFor(session)) {
                 return false;
             }
             monitor.waiting().add(session);
@@ -262,10 +263,6 @@ final class SessionDispatcher {
 
     ForbiddenMessages forbidden() {
         return new ForbiddenMessages(monitor);
-    }
-
-    UntriedFirst untriedFirst(OutageRule rule, EngineSession session) {
-        return new UntriedFirst(monitor, rule, session);
     }
 
     KeyOrderCheck keyGate() {

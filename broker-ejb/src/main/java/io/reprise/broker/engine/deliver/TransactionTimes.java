@@ -14,9 +14,6 @@ public final class TransactionTimes {
     private double commitNanos;
     private double messages;
 
-    /** When a transaction got its first message and began to commit, by {@link System#nanoTime}. */
-    record Submission(long presentedNanos, long submittedNanos, int messages) {}
-
     synchronized void committed(Submission transaction, long nowNanos) {
         samples = Math.min(WINDOW, samples + 1);
         workNanos += ((double) (transaction.submittedNanos() - transaction.presentedNanos()) - workNanos) / samples;

@@ -20,13 +20,13 @@ final class UntriedFirst {
     /** How many groups, messages of a partitioned queue, or candidates for a selector a search for the newest considers. */
     private static final int MAX_CANDIDATES = 5_000;
 
-    private final DispatchMonitor monitor;
+    private final EndpointAccess endpoint;
     private final OutageRule rule;
     private final EngineSession session;
     private final List<Long> skipped = new ArrayList<>();
 
-    UntriedFirst(DispatchMonitor monitor, OutageRule rule, EngineSession session) {
-        this.monitor = monitor;
+    UntriedFirst(EndpointAccess endpoint, OutageRule rule, EngineSession session) {
+        this.endpoint = endpoint;
         this.rule = rule;
         this.session = session;
     }
@@ -36,10 +36,10 @@ final class UntriedFirst {
         session.dispatch().offerDue();
         boolean probes;
         boolean newest;
-        synchronized (monitor) {
-            monitor.waiting().clearSignal(session);
+        synchronized (endpoint.lock()) {
+            endpoint.clearSignal(session);
             probes = rule.pause.isPaused();
-            if (probes && !monitor.mayTake(session)) {
+            if (probes && !endpoint.mayTake(session)) {
                 return null;
             }
             rule.pause.probes().ifPresent(schedule -> schedule.beginChoosing(session));
@@ -80,11 +80,11 @@ final class UntriedFirst {
     private @Nullable EngineDelivery takeNewest(BooleanSupplier timedOut) {
         boolean keyed;
         List<Long> candidates;
-        synchronized (monitor) {
-            if (rule.keepsPlace() || monitor.redo().isActive() || !monitor.mayTake(session)) {
+        synchronized (endpoint.lock()) {
+            if (rule.keepsPlace() || endpoint.redo().isActive() || !endpoint.mayTake(session)) {
                 return null;
             }
-            keyed = monitor.hasKeyOrder();
+            keyed = endpoint.hasKeyOrder();
             candidates = keyed ? List.of() : newestCandidates();
         }
         if (!keyed) {
@@ -97,11 +97,11 @@ final class UntriedFirst {
 
     /** Returns untried messages from the newest, followed by the message that failed longest ago. */
     private List<Long> newestCandidates() {
-        monitor.messages().buffers().releaseAll(rule.flow);
+        endpoint.releasePrefetched(rule.flow);
         int wanted = rule.flow.scan() == null ? 1 : MAX_CANDIDATES;
         List<Long> candidates = new ArrayList<>();
         long[] leastRecent = {FreeMessages.NONE, Long.MAX_VALUE};
-        monitor.messages().free().visitFromNewest(msgId -> {
+        endpoint.visitFromNewest(msgId -> {
             long token = rule.failed.lastToken(msgId);
             if (token == 0) {
                 candidates.add(msgId);
@@ -119,15 +119,15 @@ final class UntriedFirst {
 
     /** Offers the skipped messages one at a time, the best first. On a partitioned queue, one may turn out to wait for its key. */
     private @Nullable EngineDelivery takeSkipped(BooleanSupplier timedOut) {
-        synchronized (monitor) {
+        synchronized (endpoint.lock()) {
             skipped.sort(Comparator.<Long>comparingLong(rule.failed::lastToken)
                     .reversed()
                     .thenComparing(Comparator.naturalOrder()));
         }
         EngineDelivery chosen = null;
         while (chosen == null && !skipped.isEmpty()) {
-            synchronized (monitor) {
-                monitor.messages().free().unskip(skipped.remove(skipped.size() - 1));
+            synchronized (endpoint.lock()) {
+                endpoint.unskip(skipped.remove(skipped.size() - 1));
             }
             chosen = session.takeNext(timedOut);
         }
@@ -135,31 +135,29 @@ final class UntriedFirst {
     }
 
     private boolean skip(long claimedMsgId, LongPredicate wanted) {
-        synchronized (monitor) {
-            if (rule.keepsPlace()
-                    || !wanted.test(claimedMsgId)
-                    || !monitor.messages().claims().isClaimedBy(session, claimedMsgId)) {
+        synchronized (endpoint.lock()) {
+            if (rule.keepsPlace() || !wanted.test(claimedMsgId) || !endpoint.skip(session, claimedMsgId)) {
                 return false;
             }
-            monitor.messages().skip(claimedMsgId);
+
             skipped.add(claimedMsgId);
             return true;
         }
     }
 
     private void resumeIfNothingIsLeft() {
-        synchronized (monitor) {
-            if (rule.failed.size() == 0 && rule.flow.inFlight() == 0 && monitor.mayTake(session)) {
+        synchronized (endpoint.lock()) {
+            if (rule.failed.size() == 0 && rule.flow.inFlight() == 0 && endpoint.mayTake(session)) {
                 rule.pause.resume();
             }
         }
     }
 
     private void end(@Nullable EngineDelivery chosen, boolean newest, boolean probes) {
-        monitor.change(() -> {
-            skipped.forEach(monitor.messages().free()::unskip);
+        endpoint.change(() -> {
+            skipped.forEach(endpoint::unskip);
             if (!skipped.isEmpty()) {
-                monitor.messages().claims().wakeAll();
+                endpoint.wakeAll();
             }
             if (chosen != null) {
                 rule.tried(newest);

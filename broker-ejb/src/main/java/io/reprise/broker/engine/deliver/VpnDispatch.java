@@ -81,7 +81,7 @@ public final class VpnDispatch {
 
     public VpnDispatch(DispatchContext context) {
         this.context = context;
-        this.locks = new LockTable(context.tokens());
+        this.locks = new LockTable(context.tokens().next());
         this.arrivalTimes = new ArrivalTimes(context.reader()::cachedSlot, context.reader()::slot);
     }
 
@@ -178,7 +178,7 @@ public final class VpnDispatch {
 
     /** Offers the probes that no timer announces: after a clock jump, or because the previous one has stalled. */
     public void offerProbes() {
-        endpoints.values().forEach(dispatch -> dispatch.pausedBeans().offerProbes());
+        endpoints.values().forEach(dispatch -> dispatch.outages().offerProbes());
     }
 
     /** Sets the listener that the committer calls for an endpoint over its quota. Call it before serving clients. */

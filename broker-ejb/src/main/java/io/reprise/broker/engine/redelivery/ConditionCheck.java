@@ -6,6 +6,7 @@ import io.reprise.broker.engine.deliver.ConsumerTrouble;
 import io.reprise.broker.engine.deliver.ConsumerTrouble.IdleDelivery;
 import io.reprise.broker.engine.deliver.ConsumerTrouble.Suspect;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.deliver.EndpointRedo;
 import io.reprise.broker.engine.deliver.statistics.DispatchMetrics;
 import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.object.ObjectDirectory;
@@ -108,7 +109,7 @@ public final class ConditionCheck {
 
     /** A pause does not hide a fault, such as the stuck delivery that keeps it from draining. */
     private EndpointHealth withPause(EndpointHealth found) {
-        return endpoint.redo()
+        return EndpointRedo.of(endpoint)
                 .gate()
                 .map(gate -> "Its messages wait until " + gate.label() + " has ended; see 'reprise recovery list'.")
                 .or(() -> Optional.of(PAUSED).filter(text -> waitsFor(WaitReason.RESTORE_POINT)))

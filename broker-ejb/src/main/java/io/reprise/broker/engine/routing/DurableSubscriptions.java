@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.routing;
 
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.EndpointRedo;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.model.access.ClientIdentity;
@@ -153,8 +154,7 @@ record DurableSubscriptions(EndpointAdministration endpoints, CallScope scope) {
     /** A recovery's replay cannot be cancelled, so the change would stop halfway. */
     private void requireNoRecovery(EndpointView view) {
         VpnCore core = scope.core();
-        core.dispatchOf(core.endpoint(EndpointKind.TOPIC_ENDPOINT, view.name()))
-                .redo()
+        EndpointRedo.of(core.dispatchOf(core.endpoint(EndpointKind.TOPIC_ENDPOINT, view.name())))
                 .gate()
                 .ifPresent(recovery -> {
                     throw new BrokerException(

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.routing;
 
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.EndpointRedo;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicName;
@@ -36,7 +37,7 @@ record RepeatedSends(VpnCore core) {
         return replayedMsgId != 0
                 && core.directory().all().stream()
                         .flatMap(endpoint -> Stream.ofNullable(core.dispatch().endpoint(endpoint.id())))
-                        .flatMap(endpoint -> endpoint.redo().recoveryOf(replayedMsgId).stream())
+                        .flatMap(endpoint -> EndpointRedo.of(endpoint).recoveryOf(replayedMsgId).stream())
                         .anyMatch(redo -> redo.dropsSends() || missing.isTemporaryDestination());
     }
 }

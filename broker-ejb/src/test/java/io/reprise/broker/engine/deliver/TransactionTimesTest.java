@@ -13,8 +13,8 @@ class TransactionTimesTest {
     void aBatchSharesTheCommitButNotTheWork() {
         assertThat(times.perMessage(0)).isEmpty();
 
-        times.committed(new TransactionTimes.Submission(0, 30, 1), 430);
-        times.committed(new TransactionTimes.Submission(1_000, 1_090, 3), 1_490);
+        times.committed(new Submission(0, 30, 1), 430);
+        times.committed(new Submission(1_000, 1_090, 3), 1_490);
 
         assertThat(times.perMessage(0)).contains(Duration.ofNanos(30 + 200));
         assertThat(times.perMessage(100)).contains(Duration.ofNanos(30 + 4));

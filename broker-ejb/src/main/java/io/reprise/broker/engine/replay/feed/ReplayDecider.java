@@ -8,6 +8,7 @@ import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.Outcomes;
 import io.reprise.broker.engine.commit.PartitionKey;
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.EndpointRedo;
 import io.reprise.broker.engine.deliver.RecoveryGate;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
@@ -121,7 +122,8 @@ public final class ReplayDecider {
 
     private @Nullable Rejected validate(ReplayPlan plan, EndpointConfig endpoint, VpnState state) {
         Redo redo = plan.scope().redo();
-        Optional<RecoveryGate> recovery = core.dispatchOf(endpoint).redo().gate();
+        Optional<RecoveryGate> recovery =
+                EndpointRedo.of(core.dispatchOf(endpoint)).gate();
         if (recovery.isPresent() && (redo == null || !redo.isRecovery())) {
             return new Rejected(
                     ErrorCode.NOT_ALLOWED,
@@ -458,7 +460,7 @@ public final class ReplayDecider {
         return core.decide(0, (operation, draft) -> {
             Optional<RecoveryGate> recovery = Optional.ofNullable(
                             core.dispatch().endpoint(endpointId))
-                    .flatMap(dispatch -> dispatch.redo().gate());
+                    .flatMap(dispatch -> EndpointRedo.of(dispatch).gate());
             if (recovery.isEmpty()) {
                 return end(endpointId, 0, ReplayFailure.CANCELLED, operation, draft);
             }

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.replay.feed;
 import io.reprise.broker.engine.commit.BacklogScan;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.deliver.EndpointRedo;
 import io.reprise.broker.engine.deliver.RecoveryGate;
 import io.reprise.broker.engine.deliver.statistics.DispatchMetrics;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
@@ -214,7 +215,7 @@ final class ReplayFeeder {
         Selected current = select(replay, dispatch.config(), msgId -> true);
         redoSource = new RedoSource(
                 log,
-                dispatch.redo(),
+                EndpointRedo.of(dispatch),
                 replay,
                 acks,
                 slots -> current.among(slots).toList());
@@ -284,7 +285,7 @@ final class ReplayFeeder {
     /** @param overQuota what exceeds the quota; null if the replay waits for another reason */
     private void reportStall(ReplayWindow window, @Nullable String overQuota) {
         Optional<Consumption> head = Optional.ofNullable(core.dispatch().endpoint(endpointId))
-                .flatMap(dispatch -> dispatch.redo().gate())
+                .flatMap(dispatch -> EndpointRedo.of(dispatch).gate())
                 .flatMap(RecoveryGate::head);
         if (head.isPresent() && head.get().endpointId() != endpointId) {
             progressMillis = clock.millis();

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.replay.feed;
 
 import io.reprise.broker.engine.commit.OverflowControl;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.deliver.EndpointRedo;
 import io.reprise.broker.engine.log.Redo;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointState;
@@ -44,6 +45,6 @@ public final class ReplayJoin {
                 || settings.respectMsgPriorityEnabled()
                 || settings.isLastValueQueue()
                 || OverflowControl.discardsOld(settings)
-                || !dispatch.redo().isInIdOrderBefore(firstKept == 0 ? Long.MAX_VALUE : firstKept);
+                || !EndpointRedo.of(dispatch).isInIdOrderBefore(firstKept == 0 ? Long.MAX_VALUE : firstKept);
     }
 }

@@ -258,7 +258,7 @@ public final class RecoveryCatalog implements RecoveryHistory {
         recovery.generations()
                 .forEach((endpointId, generation) -> Optional.ofNullable(
                                 core.dispatch().endpoint(endpointId))
-                        .ifPresent(dispatch -> members.put(dispatch.redo(), generation)));
+                        .ifPresent(dispatch -> members.put(EndpointRedo.of(dispatch), generation)));
         boolean redoes = recovery.state() == RecoveryState.REDOING
                 && !recovery.awaitsRestart()
                 && members.size() == recovery.generations().size();

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.replay.recovery;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.ConsumerTrouble;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.deliver.EndpointRedo;
 import io.reprise.broker.engine.deliver.RecoveryGate;
 import io.reprise.broker.engine.log.Consumption;
 import io.reprise.broker.engine.replay.point.AwaitedCommits;
@@ -43,7 +44,7 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
         return recovery.state() == RecoveryState.REDOING
                 ? endpoints().stream()
                         .findAny()
-                        .flatMap(endpoint -> endpoint.redo().gate())
+                        .flatMap(endpoint -> EndpointRedo.of(endpoint).gate())
                 : Optional.empty();
     }
 
@@ -179,7 +180,7 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
                 return "Waiting for a consumer of " + label
                         + (endpoint.config().settings().egressEnabled() ? "." : ", which has egressEnabled=false.");
             }
-            Optional<Long> first = endpoint.redo().firstMsgId();
+            Optional<Long> first = EndpointRedo.of(endpoint).firstMsgId();
             String cause = first.isPresent() && isSlow(endpoint) ? obstacle(endpoint, first.get()) : "";
             if (!cause.isEmpty()) {
                 return "Waiting for message " + first.orElseThrow() + " of " + label + ": " + cause + ".";
@@ -189,7 +190,7 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
     }
 
     private static boolean isSlow(EndpointDispatch endpoint) {
-        return endpoint.redo().measureWaitMillis() > SLOW_MILLIS;
+        return EndpointRedo.of(endpoint).measureWaitMillis() > SLOW_MILLIS;
     }
 
     private String obstacle(Consumption head) {
@@ -215,7 +216,7 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
         }
         return switch (endpoint.status(msgId).state()) {
             case IN_FLIGHT ->
-                endpoint.redo()
+                EndpointRedo.of(endpoint)
                         .firstOpen()
                         .filter(idle -> core.clock().millis() - idle.sinceMillis() > SLOW_MILLIS)
                         .map(idle -> "consumer '" + idle.clientName()
@@ -223,7 +224,7 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
                                 + (endpoint.redo().isSerial() ? ", or restore again and recover in parallel" : ""))
                         .orElse("");
             case HELD -> "it is damaged";
-            case IN_DOUBT -> endpoint.redo().hasConsumer(msgId) ? "" : "its transaction is in doubt";
+            case IN_DOUBT -> EndpointRedo.of(endpoint).hasConsumer(msgId) ? "" : "its transaction is in doubt";
             default -> {
                 if (trouble.selectsNothing()) {
                     yield "no consumer's selector matches it";

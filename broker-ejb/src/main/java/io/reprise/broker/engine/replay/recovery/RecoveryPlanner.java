@@ -2,6 +2,7 @@ package io.reprise.broker.engine.replay.recovery;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.deliver.EndpointRedo;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.NodeApplications;
 import io.reprise.broker.engine.feature.VpnEpoch;
@@ -216,7 +217,7 @@ final class RecoveryPlanner {
         EndpointReplay replay = summary.replay();
         boolean hasWork =
                 summary.replayedMessages() > 0 || (replay.state().holdsBack() && !ReplayJoin.isPending(replay));
-        boolean isRecovery = dispatch.redo().gate().isPresent()
+        boolean isRecovery = EndpointRedo.of(dispatch).gate().isPresent()
                 || (replay.scope().rollForward() != null && !endpoint.settings().egressEnabled());
         return hasWork && !isRecovery;
     }

@@ -4,6 +4,7 @@ import io.reprise.broker.engine.change.ConfigurationDraft;
 import io.reprise.broker.engine.change.EndpointSteps;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.deliver.EndpointRedo;
 import io.reprise.broker.engine.deliver.RecoveryGate;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.SettingSources;
@@ -193,7 +194,7 @@ public final class RecoverySteps implements BackgroundTask {
             RecoveryCheck check = new RecoveryCheck(core, advanceApplications(seen));
             check.gate().ifPresent(gate -> gate.checkAbandonedCommit(() -> catalog.describeAbandonedCommits(seen)));
             check.gate().ifPresent(RecoveryGate::wakeNext);
-            check.endpoints().forEach(endpoint -> endpoint.redo().measureWaitMillis());
+            check.endpoints().forEach(endpoint -> EndpointRedo.of(endpoint).measureWaitMillis());
             catalog.measurePace(seen);
             if (check.outcome().isPresent()) {
                 conclude(seen.id());

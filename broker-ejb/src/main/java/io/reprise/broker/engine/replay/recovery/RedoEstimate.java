@@ -2,6 +2,7 @@ package io.reprise.broker.engine.replay.recovery;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.deliver.EndpointRedo;
 import io.reprise.broker.model.management.FlowView;
 import io.reprise.broker.model.replay.RecoveryOptions;
 import java.time.Duration;
@@ -17,7 +18,7 @@ record RedoEstimate(VpnCore core, RecoveryOptions options) {
         long rateMillis = 0;
         for (RecoveryPlanner.Part part : parts) {
             EndpointDispatch endpoint = core.dispatchOf(part.endpoint());
-            Optional<Duration> each = endpoint.redo().times().perMessage(options.batchSize());
+            Optional<Duration> each = EndpointRedo.of(endpoint).times().perMessage(options.batchSize());
             if (each.isEmpty() && part.toRedo() > 0) {
                 return Optional.empty();
             }
