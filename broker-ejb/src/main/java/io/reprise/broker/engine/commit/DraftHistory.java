@@ -65,7 +65,8 @@ public final class DraftHistory {
 
     /** An acknowledgement has no cause, even if its consumer was told that the commit had failed. */
     public static Attempt attemptOf(EngineDelivery delivery, Outcome outcome) {
-        DeliveryFailure failure = outcome == Outcome.ACKNOWLEDGED ? null : delivery.failure();
+        DeliveryFailure failure =
+                outcome == Outcome.ACKNOWLEDGED ? null : delivery.result().failure();
         return new Attempt(
                 delivery.ref().endpointId(),
                 delivery.msgId(),

@@ -209,7 +209,7 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
             monitor.backlogs(state);
             beginLoading(state);
             monitor.loader().loadSlice(state, keys, inDoubtAcks);
-            monitor.voided().restore(state, monitor.messages()::raiseAttempts);
+            monitor.voided().restore(state, monitor.messages().counts()::raise);
             if (monitor.redo().isActive()) {
                 monitor.outages().redoStarted();
             }
@@ -248,7 +248,7 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
                     .toList();
             monitor.loader().begin(state, joined);
             monitor.loader().loadSlice(state, keys, inDoubtAcks);
-            monitor.voided().restore(state, monitor.messages()::raiseAttempts);
+            monitor.voided().restore(state, monitor.messages().counts()::raise);
         });
         timer.schedule();
     }

@@ -19,7 +19,7 @@ public final class ConsumerAlarms {
             return monitor.flows().all().stream()
                     .filter(flow -> limit >= MIN_ALARMING_UNACKED
                             && flow.isStalled(limit, nowMillis)
-                            && monitor.messages().hasAny())
+                            && monitor.messages().chooser().hasAny())
                     .findFirst()
                     .map(flow -> "Consumer '" + flow.clientName()
                             + "' gets no more messages until it acknowledges; maxDeliveredUnackedMsgsPerFlow is "

@@ -129,7 +129,7 @@ public record ConsumerTrouble(
     private static Optional<Suspect> suspect(MessageStateTable messages, FailureStreak streak) {
         long last = streak.lastMsgId();
         boolean repeats = streak.failuresOf(last) >= MIN_FAILURES && messages.attempts(last) > 0;
-        return (repeats ? Optional.of(last) : messages.oldestOftenFailed())
+        return (repeats ? Optional.of(last) : messages.counts().oldestOftenFailed())
                 .map(msgId -> Suspect.of(messages, msgId, messages.attempts(msgId), repeats))
                 .filter(suspect -> suspect.state() != MessageState.HELD);
     }

@@ -201,7 +201,7 @@ final class DispatchMonitor {
     /** Keeps a delivery that a replay has voided from counting when its message is restored. */
     void withdrawVoided(EngineDelivery delivery) {
         if (voided.remove(delivery) && isCurrent(delivery)) {
-            messages.withdrawAttempt(delivery.msgId(), delivery.deliveryCount());
+            messages.counts().withdraw(delivery.msgId(), delivery.deliveryCount());
         }
     }
 
@@ -211,10 +211,11 @@ final class DispatchMonitor {
         if (messages.claims().takeWakeAllPending() || pauseEnded) {
             return waiting.signalAll();
         }
-        if (waiting.isEmpty() || !messages.hasAny()) {
+        if (waiting.isEmpty() || !messages.chooser().hasAny()) {
             return List.of();
         }
-        EngineSession next = waiting.signalFirst(session -> messages.hasAnyFor(session) && rules.mayTake(session));
+        EngineSession next =
+                waiting.signalFirst(session -> messages.chooser().hasAnyFor(session) && rules.mayTake(session));
         return next == null ? List.of() : List.of(next);
     }
 

@@ -113,7 +113,7 @@ public final class EndpointAccess {
     // ---- Waiting messages ----
 
     public boolean hasAnyFor(EngineSession session) {
-        return messages().hasAnyFor(session);
+        return messages().chooser().hasAnyFor(session);
     }
 
     /** Whether groups or partitions restrict the order of delivery. */

@@ -166,7 +166,7 @@ public final class EndpointDispatch {
                     && monitor.flows().all().stream()
                             .flatMap(flow -> flow.sessions().stream())
                             .anyMatch(session -> monitor.rules().mayTake(session)
-                                    && !monitor.messages().hasAnyFor(session));
+                                    && !monitor.messages().chooser().hasAnyFor(session));
         }
     }
 
@@ -350,7 +350,7 @@ public final class EndpointDispatch {
     /** Returns the id of the oldest message that keeps failing. */
     public Optional<Long> oldestOftenFailed() {
         synchronized (monitor) {
-            return monitor.messages().oldestOftenFailed();
+            return monitor.messages().counts().oldestOftenFailed();
         }
     }
 

@@ -1,8 +1,6 @@
 package io.reprise.broker.engine.deliver;
 
-import io.reprise.broker.engine.deliver.failure.FailureVerdict;
 import io.reprise.broker.engine.deliver.failure.RecentFailures;
-import io.reprise.broker.engine.deliver.failure.RejectedDeadLetters;
 import io.reprise.broker.engine.deliver.state.BatchRole;
 import io.reprise.broker.engine.deliver.state.ClaimInfo;
 import io.reprise.broker.engine.deliver.state.PendingDeliveryMark;
@@ -12,7 +10,6 @@ import io.reprise.broker.engine.log.HistoryNote;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.ReplayScope;
 import io.reprise.broker.model.delivery.DeadLetter;
-import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
@@ -73,6 +70,7 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
     private final long expirationMillis;
     private final int deliveryCount;
     private final ClaimInfo claimInfo;
+    private final AttemptResult result = new AttemptResult(this);
     private final ReplayScope replayScope;
     private final @Nullable DeadLetter deadLetter;
     private final @Nullable Consumption original;
@@ -80,15 +78,9 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
     /** Set when it is sent to a remote consumer. */
     private volatile @Nullable Runnable onOutcome;
 
-    private volatile @Nullable DeliveryFailure failure;
-    private volatile Optional<DeliveryEnding> reportedEnding = Optional.empty();
-    private volatile @Nullable FailureVerdict verdict;
-    private volatile String outage = "";
     private volatile boolean probe;
     private volatile boolean enlisted;
     private volatile boolean voided;
-
-    private volatile OptionalInt strikesAfterLoss = OptionalInt.empty();
 
     private volatile BatchRole batchRole = BatchRole.NONE;
     private volatile OptionalInt sendsBefore = OptionalInt.empty();
@@ -102,8 +94,6 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
     private volatile long sentMillis;
     /** Whether the delivery is marked as presented in the log, or is about to be. */
     private volatile boolean marked;
-    /** Whether the consumer has rejected the message, so that it must not be redelivered. */
-    private volatile boolean rejected;
     /** Whether it was failed or released. Set before the state changes, so that the loser of a race sees it. */
     private volatile boolean returned;
 
@@ -234,56 +224,17 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
 
     @Override
     public void recordFailure(DeliveryFailure failure) {
-        this.failure = failure;
+        result.recordFailure(failure);
         failures().record(msgId(), failure);
     }
 
     @Override
     public void recordEnding(DeliveryEnding ending) {
-        reportedEnding = Optional.of(ending);
+        result.recordEnding(ending);
     }
 
-    /** Whether its consumer has rejected the message, or has announced that its transaction's rollback does. */
-    boolean endsInRejection() {
-        return ending() == DeliveryEnding.REJECTED;
-    }
-
-    /** Whether a bean has rejected the message. Only beans announce that; the rejection of another consumer lapses if the move fails [ADR 22]. */
-    boolean isRejectedByBean() {
-        return reportedEnding.equals(Optional.of(DeliveryEnding.REJECTED)) && !replayScope.isSerial();
-    }
-
-    /** Whether a bean has rejected a message that must not be deleted; see {@link RejectedDeadLetters}. */
-    public boolean isKeptAfterRejection() {
-        return isRejectedByBean()
-                && RejectedDeadLetters.keeps(session.dispatch().config(), slot);
-    }
-
-    private DeliveryEnding ending() {
-        if (rejected) {
-            return DeliveryEnding.REJECTED;
-        }
-        if (strikesAfterLoss.isPresent()) {
-            return DeliveryEnding.CONNECTION_LOST;
-        }
-        if (enlisted) {
-            return DeliveryEnding.ROLLED_BACK;
-        }
-        return reportedEnding.orElse(session.isClosed() ? DeliveryEnding.CLOSED : DeliveryEnding.FAILED);
-    }
-
-    /** Returns what the consumer threw in this attempt, if that is known. */
-    public @Nullable DeliveryFailure failure() {
-        return failure;
-    }
-
-    /** Returns the outage that its bean has reported; empty if there is none. */
-    String outage() {
-        return outage;
-    }
-
-    void markOutage(String cause) {
-        outage = cause;
+    public AttemptResult result() {
+        return result;
     }
 
     /** Whether it was given to a paused bean, to see whether that works again. */
@@ -298,19 +249,6 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
     /** A crash does not count against a probe, unless its message may have caused the previous crash too. */
     private boolean isExemptFromMark() {
         return probe && !isSuspect();
-    }
-
-    /** Returns what its failure costs, apart from the rule for {@linkplain #isBatched batches}. */
-    public FailureVerdict verdict() {
-        return Objects.requireNonNullElse(verdict, FailureVerdict.COUNTED);
-    }
-
-    void verdict(FailureVerdict decided) {
-        verdict = decided;
-    }
-
-    boolean isJudged() {
-        return verdict != null;
     }
 
     public HistoryNote.Client consumer() {
@@ -434,24 +372,8 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
 
     /** Records that the connection has ended. The message is offered again only after the log has recorded that. */
     void connectionLost(int newStrikes) {
-        strikesAfterLoss = OptionalInt.of(newStrikes);
+        result.recordLostConnection(newStrikes);
         marked = true;
-    }
-
-    /** The new value of {@link #strikes}; empty unless its connection ended before settlement, or it failed uncounted. */
-    public OptionalInt strikesAfterLoss() {
-        if (isBatched()) {
-            return OptionalInt.of(0);
-        }
-        return verdict().counts() ? strikesAfterLoss : OptionalInt.of(strikes());
-    }
-
-    /** The reason to record if this attempt is the last. */
-    public DeathReason deathReason() {
-        if (rejected) {
-            return DeathReason.REJECTED;
-        }
-        return strikesAfterLoss.isPresent() ? DeathReason.CONSUMER_LOST : DeathReason.REDELIVERY;
     }
 
     /** Like {@link #beginSettling}, and tells a remote consumer's connection that the delivery has an outcome, even on false. */
@@ -602,12 +524,12 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
         if (!presented && !wasSent()) {
             release();
         } else if (transition(Settlement.PRESENTED, Settlement.FAILING)) {
-            rejected = reject;
+            result.recordRejection(reject);
             failures()
                     .recordEnding(
                             slot,
                             claimInfo.attempts(),
-                            ending().by(session.flow().clientName()));
+                            result.ending().by(session.flow().clientName()));
             session.markFailed(this);
             reportOutcome();
             return session.storeFailedAttempt(this);
@@ -619,13 +541,6 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
         }
         reportOutcome();
         return PendingOutcome.done();
-    }
-
-    /**
-     * Returns whether the consumer has rejected the message, so that it is not redelivered whatever the policy allows.
-     */
-    public boolean isRejected() {
-        return rejected;
     }
 
     /**

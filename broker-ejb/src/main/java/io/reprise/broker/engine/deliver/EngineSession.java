@@ -3,22 +3,11 @@ package io.reprise.broker.engine.deliver;
 import io.reprise.broker.engine.deliver.failure.RecentFailures;
 import io.reprise.broker.engine.deliver.order.Claimant;
 import io.reprise.broker.engine.deliver.order.SelectorScan;
-import io.reprise.broker.engine.deliver.read.StoredContent;
 import io.reprise.broker.engine.deliver.state.BatchRole;
-import io.reprise.broker.engine.deliver.state.ClaimInfo;
 import io.reprise.broker.engine.deliver.state.DeliveryState;
-import io.reprise.broker.engine.deliver.state.PendingDeliveryMark;
-import io.reprise.broker.engine.log.AckRef;
-import io.reprise.broker.engine.log.Lanes;
-import io.reprise.broker.engine.log.MessageSlot;
-import io.reprise.broker.engine.log.Placement;
-import io.reprise.broker.engine.store.StoreUnavailableException;
-import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.model.message.Message;
-import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.spi.consumer.ConsumerConnection;
@@ -27,15 +16,12 @@ import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.spi.consumer.DueSends;
 import io.reprise.broker.model.spi.consumer.Receive;
 import io.reprise.broker.model.spi.consumer.RedoBatch;
-import io.reprise.broker.model.work.HandOff;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
@@ -55,14 +41,12 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     private final EngineFlow flow;
     private final WaitingSessions.Place place = new WaitingSessions.Place();
     private final BeanCommit beanCommit;
+    private final SessionSignal signal;
 
     /** The sessions through which its {@link RedoBatch}es take from other flows. They never wait, and their flows do not list them. */
     private final Map<EngineFlow, EngineSession> guests = new ConcurrentHashMap<>(0);
 
-    private final AtomicReference<@Nullable Runnable> wakeUp = new AtomicReference<>();
-    private volatile @Nullable Thread parkedThread;
     private volatile @Nullable Runnable onClosed;
-    private volatile boolean signalled;
     private volatile boolean closed;
     private volatile boolean takesTurns;
 
@@ -85,6 +69,8 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         this.dispatch = dispatch;
         this.dispatcher = dispatch.sessionDispatcher();
         this.flow = flow;
+        this.signal = new SessionSignal(
+                dispatch.context().wakeUps(), () -> dispatch.sessionDispatcher().stopWaiting(this));
     }
 
     EndpointDispatch dispatch() {
@@ -162,28 +148,12 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
             if (delivery != null || isEnded()) {
                 return delivery;
             }
-            signalled = false;
-            if (receive.timedOut().getAsBoolean() || (dispatcher.registerWaiting(this) && !park(deadlineNanos))) {
+            signal.clear();
+            if (receive.timedOut().getAsBoolean()
+                    || (dispatcher.registerWaiting(this) && !signal.park(deadlineNanos))) {
                 dispatcher.stopWaiting(this);
                 return null;
             }
-        }
-    }
-
-    /** Waits for a signal. Returns false on a timeout or an interrupt. */
-    private boolean park(long deadlineNanos) {
-        parkedThread = Thread.currentThread();
-        try {
-            while (!signalled) {
-                long remainingNanos = deadlineNanos - System.nanoTime();
-                if (remainingNanos <= 0 || Thread.currentThread().isInterrupted()) {
-                    return false;
-                }
-                LockSupport.parkNanos(this, remainingNanos);
-            }
-            return true;
-        } finally {
-            parkedThread = null;
         }
     }
 
@@ -233,7 +203,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         for (long msgId : msgIds) {
             if ((scan == null || new SelectiveClaim(dispatch, this, scan).matches(msgId))
                     && dispatcher.claim(this, msgId)) {
-                return take(msgId);
+                return new ClaimReader(this).deliveryOf(msgId);
             }
         }
         return null;
@@ -261,13 +231,13 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
                 dispatch.wakeReplay();
                 return null;
             }
-            if (msgId == MessageStateTable.SEARCHING) {
+            if (msgId == MessageChooser.SEARCHING) {
                 if (skipped >= SelectiveClaim.MIN_MESSAGES && timedOut.getAsBoolean()) {
                     return null;
                 }
                 continue;
             }
-            EngineDelivery delivery = skip.test(msgId) ? null : take(msgId);
+            EngineDelivery delivery = skip.test(msgId) ? null : new ClaimReader(this).deliveryOf(msgId);
             if (delivery != null) {
                 return delivery;
             }
@@ -368,121 +338,6 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         return scan == null ? dispatcher.claim(this) : new SelectiveClaim(dispatch, this, scan).claim(timedOut);
     }
 
-    /** Reads a claimed message and creates its delivery. Returns null if the caller must try the next message. */
-    private @Nullable EngineDelivery take(long msgId) {
-        boolean done = false;
-        try {
-            StoredContent stored = read(msgId);
-            Message message = stored == null ? null : decode(stored);
-            EngineDelivery delivery = stored == null || message == null ? null : take(stored, message);
-            done = true;
-            return delivery;
-        } finally {
-            if (!done) {
-                dispatcher.release(this, msgId);
-            }
-        }
-    }
-
-    /** Reads a claimed message. Returns null if it is corrupt or was removed meanwhile. */
-    private @Nullable StoredContent read(long msgId) {
-        try {
-            StoredContent stored = dispatcher.read(msgId);
-            if (stored == null) {
-                hold(msgId, "message " + msgId + " is on " + dispatch.config().label() + " but not in the log", null);
-            }
-            return stored;
-        } catch (StoreUnavailableException e) {
-            throw e.readFailure("message " + msgId + " on " + dispatch.config().label());
-        } catch (RuntimeException e) {
-            hold(msgId, String.valueOf(e.getMessage()), e);
-            return null;
-        }
-    }
-
-    private @Nullable Message decode(StoredContent stored) {
-        try {
-            return context().reader().decode(stored);
-        } catch (RuntimeException e) {
-            hold(stored.slot().msgId(), String.valueOf(e.getMessage()), e);
-            return null;
-        }
-    }
-
-    /**
-     * Withholds a corrupt message, so that the others are still delivered [LOG.md L11]. A message removed during the
-     * read is not an error.
-     */
-    private void hold(long msgId, String problem, @Nullable Throwable cause) {
-        if (dispatcher.hold(this, msgId)) {
-            LOG.log(System.Logger.Level.ERROR, "message held: " + problem, cause);
-        }
-    }
-
-    /** Creates the delivery, or dead-letters a message that has expired or reached its delivery limit. */
-    private @Nullable EngineDelivery take(StoredContent stored, Message message) {
-        MessageSlot slot = stored.slot();
-        Placement placement = dispatch.placement(slot);
-        ClaimInfo claimInfo = dispatcher.claimInfo(Lanes.priority(placement.lane()), slot.msgId());
-        DeathReason deadLetterReason = deadLetterReason(placement, claimInfo);
-        if (deadLetterReason != null) {
-            if (dispatch.reservations().reserveClaimed(this, slot.msgId())) {
-                if (deadLetterReason == DeathReason.REDELIVERY) {
-                    flow.policy().exhaustedWhenClaimed(slot.msgId(), claimInfo.attempts());
-                }
-                dispatch.context().sink().deadLetter(dispatch, List.of(slot), deadLetterReason);
-            }
-            return null;
-        }
-        if (!flow.mayRead(slot.topic())) {
-            dispatcher.forbidden().skip(this, slot);
-            return null;
-        }
-        return dispatcher.keyGate().admits(this, slot.msgId(), message)
-                ? take(slot, placement, claimInfo, message)
-                : null;
-    }
-
-    /** Returns why the message must be dead-lettered, or null if it may be delivered. */
-    private @Nullable DeathReason deadLetterReason(Placement placement, ClaimInfo claimInfo) {
-        if (claimInfo.rejected()) {
-            return DeathReason.REJECTED;
-        }
-        long expirationMillis = placement.expirationMillis();
-        if (expirationMillis != 0 && dispatch.context().clock().millis() >= expirationMillis) {
-            return DeathReason.TTL;
-        }
-        return flow.policy().isExhausted(claimInfo.attempts())
-                        && !dispatch.redo().isSerial()
-                ? DeathReason.REDELIVERY
-                : null;
-    }
-
-    private @Nullable EngineDelivery take(MessageSlot slot, Placement placement, ClaimInfo claimInfo, Message message) {
-        AckRef ref = dispatch.ref(slot.msgId(), slot.sizeBytes());
-        int priority = Lanes.priority(placement.lane());
-        int attempt = claimInfo.attempts() + 1;
-        EngineDelivery delivery = new EngineDelivery(
-                this,
-                ref,
-                slot,
-                new ReplicationGroupMsgId(dispatch.context().originBits(), slot.rootMsgId()),
-                message,
-                slot.spooledTimeMillis(),
-                placement.expirationMillis(),
-                claimInfo,
-                claimInfo.mustMark() ? new PendingDeliveryMark(ref, attempt, priority) : null);
-        if (claimInfo.isBeyondHorizon()) {
-            context()
-                    .sink()
-                    .storeMarks(List.of(new PendingDeliveryMark(ref, 0, priority)))
-                    .await()
-                    .orThrow();
-        }
-        context().tokens().add(delivery);
-        return dispatcher.take(priority, delivery) ? delivery : null;
-    }
-
     /**
      * Stores the delivery attempts in one commit before the application gets the messages, and waits for the outcome [LOG.md L24].
      *
@@ -507,18 +362,18 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
 
     @Override
     public void whenAvailable(Runnable runnable) {
-        wakeUp.set(runnable);
+        signal.callAtNext(runnable);
         if (dispatcher.registerWaiting(this)) {
             dispatch.wakeReplay();
         } else {
-            runWakeUp();
+            signal.runWakeUp();
         }
     }
 
     @Override
     public void cancelWait() {
         dispatcher.stopWaiting(this);
-        unpark(); // a blocking receive on this session must register again
+        signal.unpark(); // a blocking receive on this session must register again
     }
 
     @Override
@@ -541,35 +396,13 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
 
     /** Wakes the session for a message or its flow's end. Any thread may call it, outside the dispatch monitor. */
     void signal() {
-        unpark();
-        runWakeUp();
+        signal.unpark();
+        signal.runWakeUp();
     }
 
-    private void unpark() {
-        signalled = true;
-        LockSupport.unpark(parkedThread);
-    }
-
-    private void runWakeUp() {
-        execute(wakeUp.getAndSet(null));
-    }
-
-    void execute(@Nullable Runnable runnable) {
-        if (runnable == null) {
-            return;
-        }
-        if (runnable instanceof HandOff) {
-            runnable.run();
-            return;
-        }
-        try {
-            dispatch.context().wakeUps().execute(runnable);
-        } catch (RejectedExecutionException e) {
-            // The server is stopping or has no free thread. Pass the signal to another waiting session, which may have
-            // a thread.
-            LOG.log(System.Logger.Level.DEBUG, "wake-up refused", e);
-            dispatcher.stopWaiting(this);
-        }
+    /** Runs a consumer's callback, on another thread unless it only hands work over. */
+    void execute(@Nullable Runnable callback) {
+        signal.execute(callback);
     }
 
     @Override

@@ -13,7 +13,7 @@ record FailureJudge(DispatchMonitor monitor) {
                             monitor.voided().unsettled().stream())
                     .filter(delivery ->
                             delivery.msgId() == msgId && delivery.session().flow() == flow)
-                    .forEach(delivery -> delivery.markOutage(cause));
+                    .forEach(delivery -> delivery.result().markOutage(cause));
         }
     }
 
@@ -21,34 +21,36 @@ record FailureJudge(DispatchMonitor monitor) {
     void judge(EngineDelivery delivery) {
         EngineFlow flow = delivery.session().flow();
         FlowOutage outage = flow.outage();
-        if (delivery.isRejectedByBean()) {
+        if (delivery.result().isRejectedByBean()) {
             keepRejection(delivery);
-        } else if (outage != null && !delivery.endsInRejection()) {
+        } else if (outage != null && !delivery.result().endsInRejection()) {
             monitor.change(() -> {
-                if (!delivery.isJudged() && monitor.messages().claims().deliveryOf(delivery.msgId()) == delivery) {
-                    delivery.verdict(outage.judge(delivery));
-                } else if (!delivery.isJudged()
+                if (!delivery.result().isJudged()
+                        && monitor.messages().claims().deliveryOf(delivery.msgId()) == delivery) {
+                    delivery.result().verdict(outage.judge(delivery));
+                } else if (!delivery.result().isJudged()
                         && delivery.isVoided()
-                        && (flow.isPaused() || !delivery.outage().isEmpty())) {
-                    delivery.verdict(FailureVerdict.UNCOUNTED);
+                        && (flow.isPaused() || !delivery.result().outage().isEmpty())) {
+                    delivery.result().verdict(FailureVerdict.UNCOUNTED);
                     monitor.withdrawVoided(delivery);
                 }
             });
-        } else if (outage == null && !delivery.outage().isEmpty()) {
+        } else if (outage == null && !delivery.result().outage().isEmpty()) {
             // The flow was closed before its first outage could enable probes.
-            delivery.verdict(FailureVerdict.UNCOUNTED);
+            delivery.result().verdict(FailureVerdict.UNCOUNTED);
         }
     }
 
     private void keepRejection(EngineDelivery delivery) {
         synchronized (monitor) {
             if (monitor.messages().claims().deliveryOf(delivery.msgId()) == delivery) {
-                monitor.messages().rejectAtNextClaim(delivery.msgId());
+                monitor.messages().counts().rejectAtNextClaim(delivery.msgId());
                 // A restart forgets the rejection, and a delivery limit would then delete a message that was kept.
-                delivery.verdict(
-                        delivery.isKeptAfterRejection()
-                                ? FailureVerdict.UNCOUNTED
-                                : FailureVerdict.COUNTED_WITHOUT_DELAY);
+                delivery.result()
+                        .verdict(
+                                delivery.result().isKeptAfterRejection()
+                                        ? FailureVerdict.UNCOUNTED
+                                        : FailureVerdict.COUNTED_WITHOUT_DELAY);
             }
         }
     }
@@ -62,6 +64,6 @@ record FailureJudge(DispatchMonitor monitor) {
             return FailureVerdict.COUNTED;
         }
         judge(delivery);
-        return delivery.verdict();
+        return delivery.result().verdict();
     }
 }

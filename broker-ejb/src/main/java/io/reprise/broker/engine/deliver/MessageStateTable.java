@@ -11,8 +11,6 @@ import io.reprise.broker.engine.deliver.order.GroupOrder;
 import io.reprise.broker.engine.deliver.order.Partitions;
 import io.reprise.broker.engine.deliver.order.PrefetchBuffers;
 import io.reprise.broker.engine.deliver.order.RetryShare;
-import io.reprise.broker.engine.deliver.order.RetryTurn;
-import io.reprise.broker.engine.deliver.order.SelectorScan;
 import io.reprise.broker.engine.deliver.state.DeliveryState;
 import io.reprise.broker.engine.deliver.state.TransitionChecker;
 import io.reprise.broker.engine.deliver.statistics.MessageStatus;
@@ -20,15 +18,12 @@ import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.Note;
 import io.reprise.broker.model.delivery.DeathReason;
-import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.message.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.LongStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the {@link DeliveryState} of each message on an endpoint. A message is in exactly one collection: free (ready
@@ -36,24 +31,17 @@ import org.jspecify.annotations.Nullable;
  * message's priority and partition. Guarded by the {@link DispatchMonitor}.
  */
 final class MessageStateTable {
-    /** Returned instead of an id if only messages that wait for their group were found so far. */
-    static final long SEARCHING = -2;
-
-    /** Limits how long one claim holds the monitor. */
-    private static final int MAX_PARKED_PER_CLAIM = 64;
 
     private final Partitions partitions;
     private final FreeMessages free;
     private final PrefetchBuffers buffers;
     private final Claims claims = new Claims();
+    private final AttemptCounts counts = new AttemptCounts();
     private final SoloAttempts soloAttempts = new SoloAttempts(claims);
     private final RemoteDeliveryHistory remoteHistory = new RemoteDeliveryHistory();
     private final DelaySchedule delays = new DelaySchedule();
     private final DelayedRetries retries = new DelayedRetries(claims::wakeAll);
     private final UndeliverableMessages undeliverable = new UndeliverableMessages(claims::wakeAll);
-    private final PackedMap attempts = new PackedMap();
-    private final PackedMap oftenFailed = new PackedMap();
-    private final PackedMap rejected = new PackedMap();
     /** The expiry times of the replayed copies that expire. */
     private final PackedMap expirations = new PackedMap();
 
@@ -62,6 +50,7 @@ final class MessageStateTable {
 
     private final BlockedKeys blockedKeys;
     private final GroupOrder<EngineSession> groups;
+    private final MessageChooser chooser;
     private final TransitionChecker transitions;
 
     MessageStateTable(Partitions partitions, String endpoint) {
@@ -70,6 +59,7 @@ final class MessageStateTable {
         this.buffers = new PrefetchBuffers(free);
         this.blockedKeys = new BlockedKeys(partitions, free);
         this.groups = new GroupOrder<>(free, claims::isContinuedBy);
+        this.chooser = new MessageChooser(this, partitions);
         this.transitions = new TransitionChecker(endpoint);
     }
 
@@ -106,7 +96,7 @@ final class MessageStateTable {
     void load(Note note, int lane, long msgId, boolean inDoubt, long nowMillis) {
         int countedAttempts = inDoubt ? note.attempts() : Math.max(note.attempts(), note.presented());
         if (countedAttempts > 0) {
-            raiseAttempts(msgId, countedAttempts);
+            counts.raise(msgId, countedAttempts);
         }
         note.strikes().ifPresent(strikes -> remoteHistory.markDoubted(msgId, strikes));
         long expirationMillis = note.expirationMillis();
@@ -150,12 +140,7 @@ final class MessageStateTable {
         groups.forget(msgId);
         retries.remove(msgId);
         free.forget(msgId, taken);
-        if (attempts.remove(msgId)) {
-            oftenFailed.remove(msgId);
-        }
-        if (isRejected(msgId)) {
-            rejected.remove(msgId);
-        }
+        counts.forget(msgId);
         expirations.remove(msgId);
         remoteHistory.forget(msgId);
         soloAttempts.forget(msgId);
@@ -168,12 +153,12 @@ final class MessageStateTable {
         if (claims.isClaimedAndNotFailed(msgId)) {
             // The count is for a delivery that a restart interrupted, and a session claimed the message before that
             // count was stored.
-            raiseAttempts(msgId, newAttempts);
+            counts.raise(msgId, newAttempts);
         } else if (dropClaim(msgId) || undeliverable.clearInDoubt(msgId)) {
             if (newAttempts == 0) {
                 remoteHistory.markDoubted(msgId, 0); // the application has seen it in an uncounted delivery
             }
-            raiseAttempts(msgId, newAttempts);
+            counts.raise(msgId, newAttempts);
             if (notBeforeMillis != 0) {
                 block(msgId);
                 retries.add(msgId);
@@ -181,7 +166,7 @@ final class MessageStateTable {
             offer(msgId, notBeforeMillis, nowMillis);
         } else if (free.contains(msgId) || buffers.contains(msgId)) {
             // The message was restored after a replay, and its earlier consumer has failed it only now.
-            raiseAttempts(msgId, newAttempts);
+            counts.raise(msgId, newAttempts);
         }
         assert transitions.check(msgId, deliveryState(msgId));
     }
@@ -197,36 +182,6 @@ final class MessageStateTable {
         } else if (!hasFailed(msgId)) {
             latestShare.untriedProcessed();
         }
-    }
-
-    /** Raises a message's attempt count to at least the given number. */
-    void raiseAttempts(long msgId, int deliveries) {
-        if (attempts.raise(msgId, deliveries) >= EndpointSettings.STANDARD_DELIVERIES) {
-            oftenFailed.put(msgId, deliveries);
-        }
-    }
-
-    /** Lowers a message's attempt count by one, if the given attempt is its latest. */
-    void withdrawAttempt(long msgId, int attempt) {
-        if (attempts(msgId) == attempt) {
-            attempts.remove(msgId);
-            oftenFailed.remove(msgId);
-            raiseAttempts(msgId, attempt - 1);
-        }
-    }
-
-    /** Remembers a bean's rejection. If the delivery's end does not dead-letter the message, the next session that takes it does, or holds it. */
-    void rejectAtNextClaim(long msgId) {
-        rejected.put(msgId, 0);
-    }
-
-    boolean isRejected(long msgId) {
-        return !rejected.isEmpty() && rejected.containsKey(msgId);
-    }
-
-    /** Returns the oldest message that has failed as often as a standard queue would allow. */
-    Optional<Long> oldestOftenFailed() {
-        return oftenFailed.firstKey();
     }
 
     /** Makes a message available again whose delivery never reached the application. */
@@ -286,105 +241,14 @@ final class MessageStateTable {
         assert transitions.check(claimedMsgId, deliveryState(claimedMsgId));
     }
 
-    /** Claims the next message. Partitioned queues do not prefetch, because that would tie partitions to the session. */
-    long claimNext(EngineSession session, RetryTurn turn, int prefetch, int idleSessions) {
-        revealFor(session);
-        if (groups.isUsed()) {
-            return claimNextInGroupOrder(session, turn);
-        }
-        long msgId = partitions.areUsed()
-                ? free.takeNext(session, turn)
-                : buffers.next(session, turn, prefetch, idleSessions);
-        if (msgId != FreeMessages.NONE) {
-            claim(session, msgId);
-        }
-        return msgId;
-    }
-
-    /** Nothing is prefetched, because a message could then overtake an earlier one in another session's buffer. */
-    private long claimNextInGroupOrder(EngineSession session, RetryTurn turn) {
-        for (int parked = 0; parked < MAX_PARKED_PER_CLAIM; parked++) {
-            revealFor(session);
-            long own = groups.nextFor(session);
-            long msgId =
-                    own != FreeMessages.NONE && !free.hasBefore(own) && !free.isRetryNext(turn, own) && free.take(own)
-                            ? own
-                            : buffers.next(session, turn, 0, 0);
-            if (msgId == FreeMessages.NONE) {
-                return msgId;
-            }
-            if (groups.admit(session, msgId)) {
-                claim(session, msgId);
-                return msgId;
-            }
-        }
-        return SEARCHING;
-    }
-
-    /** Returns the next message that a session's selector must examine, or null. The message stays free. */
-    SelectorScan.@Nullable Step peek(EngineSession session, SelectorScan scan, RetryTurn turn) {
-        revealFor(session);
-        long own = groups.nextFor(session);
-        SelectorScan.Step step = own == FreeMessages.NONE
-                ? scan.next(free, turn)
-                : new SelectorScan.Step(SelectorScan.Action.TEST, Lanes.priority(free.lane(own)), own);
-        if (step != null && step.action() != SelectorScan.Action.ROUTE) {
-            groups.examine(session, step.msgId());
-        }
-        if (step != null && step.takesRetry()) {
-            session.flow().retryShare().retryTaken(); // before the claim, or each session would use the same turn
-        }
-        return step;
-    }
-
-    /** Records that a session will not take the message that it has peeked at. */
-    void passOver(EngineSession session, SelectorScan scan, long msgId) {
-        scan.decline(free, msgId);
-        groups.passOver(session);
-    }
-
-    /** Claims the given message, and returns whether it was free and need not wait for its group. */
-    boolean claimFree(EngineSession session, long msgId) {
-        boolean taken = !free.isHidden(msgId) && free.take(msgId) && groups.admit(session, msgId);
-        if (taken) {
-            claim(session, msgId);
-        }
-        return taken;
-    }
-
-    private void claim(EngineSession session, long msgId) {
+    /** Claims a message that the {@link MessageChooser} has taken from the free or prefetched ones. */
+    void claim(EngineSession session, long msgId) {
         claims.add(session, msgId);
         if (free.wasDueRetry(msgId)) {
             session.flow().retryShare().retryTaken();
         }
         partitions.messageClaimed(free.partitionOf(msgId), session);
         assert transitions.check(msgId, deliveryState(msgId));
-    }
-
-    /** Returns whether a message is available for a session, regardless of whether the session may take one now. */
-    boolean hasAnyFor(EngineSession session) {
-        return free.hiddenCopies().canReveal() || hasVisibleFor(session);
-    }
-
-    private void revealFor(EngineSession session) {
-        while (free.hiddenCopies().canReveal() && !hasVisibleFor(session)) {
-            free.hiddenCopies().revealFirst();
-        }
-    }
-
-    private boolean hasVisibleFor(EngineSession session) {
-        if (partitions.areUsed()) {
-            return free.hasAnyFor(session);
-        }
-        SelectorScan scan = session.flow().scan();
-        return (scan == null ? buffers.hasAvailable() : scan.hasNext(free))
-                || groups.nextFor(session) != FreeMessages.NONE;
-    }
-
-    boolean hasAny() {
-        return buffers.hasAvailable()
-                || groups.hasNextForAny()
-                || free.hiddenCopies().canReveal();
     }
 
     void attachDelivery(EngineDelivery delivery) {
@@ -586,7 +450,15 @@ final class MessageStateTable {
     }
 
     int attempts(long msgId) {
-        return (int) attempts.getOrDefault(msgId, 0);
+        return counts.of(msgId);
+    }
+
+    MessageChooser chooser() {
+        return chooser;
+    }
+
+    AttemptCounts counts() {
+        return counts;
     }
 
     FreeMessages free() {

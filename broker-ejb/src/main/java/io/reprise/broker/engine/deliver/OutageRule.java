@@ -91,7 +91,7 @@ final class OutageRule implements FlowOutage {
 
     @Override
     public FailureVerdict judge(EngineDelivery delivery) {
-        boolean isOutage = !delivery.outage().isEmpty();
+        boolean isOutage = !delivery.result().outage().isEmpty();
         if (delivery.isBatched() && !isOutage) {
             return FailureVerdict.UNCOUNTED;
         }
@@ -113,12 +113,12 @@ final class OutageRule implements FlowOutage {
     }
 
     private void updatePause(EngineDelivery delivery, Failure failure) {
-        boolean isOutage = !delivery.outage().isEmpty();
+        boolean isOutage = !delivery.result().outage().isEmpty();
         boolean mayPause = isOutage || policy.failures() > 0;
         if (mayPause) {
             failing = true;
         }
-        outage = isOutage ? delivery.outage() : outage;
+        outage = isOutage ? delivery.result().outage() : outage;
         long elsewhere = beans.failuresOfTwins(this);
         boolean inARow = !failure.blamed()
                 && mayPause

@@ -71,7 +71,7 @@ final class ProbeSchedule {
     }
 
     private boolean isRunning(EngineDelivery probe) {
-        return !probe.isJudged() && endpoint.deliveryOf(probe.msgId()) == probe;
+        return !probe.result().isJudged() && endpoint.deliveryOf(probe.msgId()) == probe;
     }
 
     boolean isDue() {

@@ -30,26 +30,35 @@ record SelectiveClaim(EndpointDispatch dispatch, EngineSession session, Selector
 
     /** Returns the claimed match or {@link FreeMessages#NONE}. After a timeout, the next call resumes the search. */
     long claim(BooleanSupplier timedOut) {
-        for (long readCount = 0;
-                !session.isEnded() && (readCount < MIN_MESSAGES || !timedOut.getAsBoolean());
-                readCount++) {
+        long readCount = 0;
+        while (!session.isEnded() && (readCount < MIN_MESSAGES || !timedOut.getAsBoolean())) {
             Step step = dispatch.sessionDispatcher().peek(session, scan);
             if (step == null) {
                 break;
             }
-            boolean matches = step.action() == Action.ROUTE ? route(step) : matchesSelector(step);
-            if (matches && step.action() == Action.ROUTE) {
-                readCount--; // claiming the match does not count as another read
-            } else if (matches && dispatch.sessionDispatcher().claimMatching(session, scan, step.msgId())) {
+            if (step.action() == Action.ROUTE) {
+                // A match comes again as a step of its own, and counts as read then.
+                readCount += route(step) ? 0 : 1;
+            } else if (claimIfMatching(step)) {
                 return step.msgId();
-            } else if (!matches && step.action() != Action.ROUTE) {
-                dispatch.sessionDispatcher().passOver(session, scan, step.msgId());
-            } else if (step.action() == Action.TEST) {
-                dispatch.sessionDispatcher().forwardSignal();
+            } else {
+                readCount++;
             }
         }
         dispatch.sessionDispatcher().forwardSignal();
         return FreeMessages.NONE;
+    }
+
+    private boolean claimIfMatching(Step step) {
+        if (!matchesSelector(step)) {
+            dispatch.sessionDispatcher().passOver(session, scan, step.msgId());
+            return false;
+        }
+        boolean claimed = dispatch.sessionDispatcher().claimMatching(session, scan, step.msgId());
+        if (!claimed && step.action() == Action.TEST) {
+            dispatch.sessionDispatcher().forwardSignal();
+        }
+        return claimed;
     }
 
     /** Matches a message against all selectors of the endpoint, and returns whether this one is among the matches. */

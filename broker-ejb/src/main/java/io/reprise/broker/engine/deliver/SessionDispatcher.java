@@ -43,7 +43,7 @@ final class SessionDispatcher {
 
     /**
      * Claims a session's next message and prefetches more. Returns {@link FreeMessages#NONE} if none is available,
-     * or {@link MessageStateTable#SEARCHING}.
+     * or {@link MessageChooser#SEARCHING}.
      * Other sessions can steal prefetched messages, so waiting ones are signalled.
      */
     long claim(EngineSession session) {
@@ -57,6 +57,7 @@ final class SessionDispatcher {
             boolean mayTake = monitor.rules().mayTake(session) && session.flow().scan() == null;
             msgId = mayTake
                     ? monitor.messages()
+                            .chooser()
                             .claimNext(
                                     session,
                                     monitor.rules().retryTurn(session.flow()),
@@ -64,11 +65,11 @@ final class SessionDispatcher {
                                     monitor.waiting().idleCount())
                     : FreeMessages.NONE;
             monitor.waiting().caughtUp |= mayTake && msgId == FreeMessages.NONE;
-            if (msgId != FreeMessages.NONE && msgId != MessageStateTable.SEARCHING) {
+            if (msgId != FreeMessages.NONE && msgId != MessageChooser.SEARCHING) {
                 session.takesOnlyOne = false;
                 monitor.waiting().served(session);
                 if (!monitor.turns().isEmpty()) {
-                    monitor.turns().taken(session, !monitor.messages().hasAny());
+                    monitor.turns().taken(session, !monitor.messages().chooser().hasAny());
                 }
             }
             boolean affectsOthers = monitor.redo().isActive()
@@ -83,8 +84,8 @@ final class SessionDispatcher {
 
     /** Claims a message out of turn. Returns false if it is no longer free, or the session may not take one now. */
     boolean claim(EngineSession session, long msgId) {
-        return monitor.tryChange(
-                () -> monitor.rules().mayTake(session) && monitor.messages().claimFree(session, msgId));
+        return monitor.tryChange(() ->
+                monitor.rules().mayTake(session) && monitor.messages().chooser().claimFree(session, msgId));
     }
 
     /** Prefetching is off while any flow has a selector, because selectors see only free messages, while sessions take turns, for a failing bean and in a redo. */
@@ -106,8 +107,9 @@ final class SessionDispatcher {
             if (!monitor.rules().mayTake(session)) {
                 return null;
             }
-            SelectorScan.Step step =
-                    monitor.messages().peek(session, scan, monitor.rules().retryTurn(session.flow()));
+            SelectorScan.Step step = monitor.messages()
+                    .chooser()
+                    .peek(session, scan, monitor.rules().retryTurn(session.flow()));
             monitor.waiting().caughtUp |= step == null;
             return step;
         }
@@ -152,16 +154,16 @@ final class SessionDispatcher {
                 return false;
             }
             if (monitor.messages().remoteHistory().isWithheld(session, msgId)) {
-                monitor.messages().passOver(session, scan, msgId);
+                monitor.messages().chooser().passOver(session, scan, msgId);
                 return false;
             }
-            return monitor.messages().claimFree(session, msgId);
+            return monitor.messages().chooser().claimFree(session, msgId);
         });
     }
 
     /** Records that a peeked message does not match a session's selector, and signals a session that it may match. */
     void passOver(EngineSession session, SelectorScan scan, long msgId) {
-        monitor.change(() -> monitor.messages().passOver(session, scan, msgId));
+        monitor.change(() -> monitor.messages().chooser().passOver(session, scan, msgId));
     }
 
     /** Adds a peeked message to the {@code IdIndex}. */
@@ -190,7 +192,8 @@ final class SessionDispatcher {
     boolean registerWaiting(EngineSession session) {
         synchronized (monitor) {
             if (session.isEnded()
-                    || monitor.rules().mayTake(session) && monitor.messages().hasAnyFor(session)) {
+                    || monitor.rules().mayTake(session)
+                            && monitor.messages().chooser().hasAnyFor(session)) {
                 return false;
             }
             monitor.waiting().add(session);
@@ -285,7 +288,7 @@ final class SessionDispatcher {
                     suspect || monitor.messages().remoteHistory().isSuspect(msgId),
                     monitor.messages().remoteHistory().strikes(msgId),
                     monitor.messages().remoteHistory().annotations().of(msgId),
-                    monitor.messages().isRejected(msgId));
+                    monitor.messages().counts().isRejected(msgId));
         }
     }
 

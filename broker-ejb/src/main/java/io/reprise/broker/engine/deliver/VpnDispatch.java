@@ -228,17 +228,16 @@ public final class VpnDispatch {
         synchronized (deletedCounters) {
             counters.add(deletedCounters);
         }
-        long[] sums = new long[5];
-        for (EndpointDispatch endpoint : endpoints.values()) {
-            DispatchMetrics metrics = endpoint.metrics();
-            sums[0] += metrics.buffered();
-            sums[1] += metrics.inFlight();
-            sums[2] += metrics.inDoubt();
-            sums[3] += metrics.held();
-            sums[4] += metrics.delayed();
-            counters.add(metrics.counters());
-        }
-        return new DispatchTotals(sums[0], sums[1], sums[2], sums[3], sums[4], counters);
+        List<DispatchMetrics> all =
+                endpoints.values().stream().map(EndpointDispatch::metrics).toList();
+        all.forEach(metrics -> counters.add(metrics.counters()));
+        return new DispatchTotals(
+                all.stream().mapToLong(DispatchMetrics::buffered).sum(),
+                all.stream().mapToLong(DispatchMetrics::inFlight).sum(),
+                all.stream().mapToLong(DispatchMetrics::inDoubt).sum(),
+                all.stream().mapToLong(DispatchMetrics::held).sum(),
+                all.stream().mapToLong(DispatchMetrics::delayed).sum(),
+                counters);
     }
 
     public @Nullable EndpointDispatch endpoint(long endpointId) {

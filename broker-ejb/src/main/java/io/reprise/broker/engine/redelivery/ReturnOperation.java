@@ -41,7 +41,7 @@ final class ReturnOperation extends Operation {
     @Override
     protected void onSettled(CommitOutcome outcome) {
         if (outcome instanceof CommitOutcome.Rejected) {
-            delivery.returnNotStored(counts && delivery.verdict().counts());
+            delivery.returnNotStored(counts && delivery.result().verdict().counts());
         }
     }
 
@@ -55,7 +55,8 @@ final class ReturnOperation extends Operation {
         int deadLettered = 0;
         if (current && draft.isAcknowledgeable(ref)) {
             noteAttempt(draft.history());
-            delivery.strikesAfterLoss()
+            delivery.result()
+                    .strikesAfterLoss()
                     .ifPresent(strikes -> draft.addEffect(
                             new Effect.Doubted(ref.endpointId(), ref.generation(), ref.msgId(), strikes)));
         }
@@ -80,24 +81,24 @@ final class ReturnOperation extends Operation {
 
     /** A message that was only prefetched and then released has had no attempt. */
     private void noteAttempt(DraftHistory history) {
-        if (delivery.isRejected()) {
+        if (delivery.result().isRejected()) {
             history.attempt(delivery, Outcome.REJECTED);
         } else if (delivery.isBatched()) {
             history.attempt(delivery, Outcome.BATCH_FAILED);
-        } else if (delivery.deathReason() == DeathReason.CONSUMER_LOST) {
+        } else if (delivery.result().deathReason() == DeathReason.CONSUMER_LOST) {
             history.attempt(delivery, counts ? Outcome.CONNECTION_LOST : Outcome.CONNECTION_LOST_UNCOUNTED);
-        } else if (counts && delivery.verdict().noted()) {
-            history.attempt(delivery, delivery.verdict().outcome(Outcome.FAILED));
+        } else if (counts && delivery.result().verdict().noted()) {
+            history.attempt(delivery, delivery.result().verdict().outcome(Outcome.FAILED));
         }
     }
 
     /** An administrator's pending action takes precedence, so that a message that is to be moved is not deleted instead. */
     private boolean tryDeadLetter(Draft draft) {
         int deliveries = delivery.deliveryCount();
-        DeathReason reason = delivery.deathReason();
-        return (delivery.isRejected() || delivery.policy().isExhausted(attempts()))
+        DeathReason reason = delivery.result().deathReason();
+        return (delivery.result().isRejected() || delivery.policy().isExhausted(attempts()))
                 && !delivery.hasPendingAction()
-                && !delivery.isKeptAfterRejection()
+                && !delivery.result().isKeptAfterRejection()
                 && !delivery.replayScope().isSerial()
                 && deadLetters.deadLetter(
                         delivery.ref(), delivery.slot(), reason, deliveries, delivery.failures(), draft);
@@ -113,12 +114,13 @@ final class ReturnOperation extends Operation {
 
     private void countAttempt(Draft draft) {
         AckRef ref = delivery.ref();
-        long dueMillis = delivery.verdict().dueMillis(delivery.policy().backoffMillis(attempts()), draft.nowMillis());
+        long dueMillis =
+                delivery.result().verdict().dueMillis(delivery.policy().backoffMillis(attempts()), draft.nowMillis());
         draft.addEffect(new AttemptsCounted(ref.endpointId(), ref.generation(), ref.msgId(), attempts(), dueMillis));
     }
 
     /** Returns the message's count after this failure, which an outage leaves unchanged. */
     private int attempts() {
-        return delivery.deliveryCount() - (delivery.verdict().counts() ? 0 : 1);
+        return delivery.deliveryCount() - (delivery.result().verdict().counts() ? 0 : 1);
     }
 }

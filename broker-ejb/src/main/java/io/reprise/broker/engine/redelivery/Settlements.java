@@ -26,7 +26,8 @@ public record Settlements(VpnCore core) implements SettlementSink {
 
     @Override
     public PendingOutcome fail(EngineDelivery delivery) {
-        return core.offer(new ReturnOperation(delivery, !delivery.isBatched() || delivery.isRejected(), core));
+        return core.offer(new ReturnOperation(
+                delivery, !delivery.isBatched() || delivery.result().isRejected(), core));
     }
 
     @Override
