@@ -77,7 +77,7 @@ public final class AttemptResult {
     }
 
     /** Returns the outage that its bean has reported; empty if there is none. */
-    String outage() {
+    public String outage() {
         return outage;
     }
 
@@ -94,7 +94,7 @@ public final class AttemptResult {
         verdict = decided;
     }
 
-    boolean isJudged() {
+    public boolean isJudged() {
         return verdict != null;
     }
 

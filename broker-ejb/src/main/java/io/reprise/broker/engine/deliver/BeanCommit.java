@@ -33,12 +33,12 @@ public final class BeanCommit {
         isBean = true;
     }
 
-    boolean isBean() {
+    public boolean isBean() {
         return isBean;
     }
 
     /** Whether the session is certain to ask this node for its next message as soon as its transaction has ended. */
-    boolean isLocalBean() {
+    public boolean isLocalBean() {
         return isBean && !isLinked;
     }
 
@@ -58,7 +58,7 @@ public final class BeanCommit {
         msgId = 0;
     }
 
-    OptionalLong unfinishedMsgId() {
+    public OptionalLong unfinishedMsgId() {
         long current = msgId;
         return current == 0 ? OptionalLong.empty() : OptionalLong.of(current);
     }

@@ -69,7 +69,7 @@ public record ConsumerTrouble(
      * @param remote whether it was sent over a network, so that it may only be in the client's buffer
      */
     public record IdleDelivery(long msgId, String clientName, String node, boolean remote, long sinceMillis) {
-        static IdleDelivery of(EngineDelivery delivery) {
+        public static IdleDelivery of(EngineDelivery delivery) {
             EngineFlow flow = delivery.session().flow();
             return new IdleDelivery(
                     delivery.msgId(), flow.clientName(), flow.node(), delivery.wasSent(), delivery.idleSinceMillis());

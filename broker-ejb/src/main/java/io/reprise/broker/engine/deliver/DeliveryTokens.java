@@ -45,7 +45,7 @@ public final class DeliveryTokens {
         return (long) (EPOCHS.incrementAndGet() & EPOCH_MASK) << SEQUENCE_BITS;
     }
 
-    long next() {
+    public long next() {
         return last.incrementAndGet();
     }
 

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.deliver.read.MessageReader;
+import io.reprise.broker.engine.deliver.state.UnappliedSends;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.model.message.Message;
 import java.time.Duration;

@@ -5,6 +5,7 @@ import io.reprise.broker.engine.deliver.order.FreeMessages;
 import io.reprise.broker.engine.deliver.order.Partitions;
 import io.reprise.broker.engine.deliver.state.BacklogGenerations;
 import io.reprise.broker.engine.deliver.state.DeliveryHorizon;
+import io.reprise.broker.engine.deliver.state.RemovalRequest;
 import io.reprise.broker.engine.deliver.statistics.DispatchCounters;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.AckRef;

@@ -126,7 +126,7 @@ public final class EndpointDispatch {
     }
 
     /** Offers the delayed messages that are due, including those that became due through a clock jump. */
-    void offerDue() {
+    public void offerDue() {
         timer.offerDue();
     }
 

@@ -4,6 +4,7 @@ import io.reprise.broker.engine.deliver.failure.RecentFailures;
 import io.reprise.broker.engine.deliver.state.BatchRole;
 import io.reprise.broker.engine.deliver.state.ClaimInfo;
 import io.reprise.broker.engine.deliver.state.PendingDeliveryMark;
+import io.reprise.broker.engine.deliver.state.Submission;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Consumption;
 import io.reprise.broker.engine.log.HistoryNote;
@@ -136,7 +137,7 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
     }
 
     /** Returns the message and forgets it, so that its content is not kept in memory while the delivery is unsettled. */
-    Message detachContent() {
+    public Message detachContent() {
         Message sent = message();
         message = null;
         return sent;
@@ -238,11 +239,11 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
     }
 
     /** Whether it was given to a paused bean, to see whether that works again. */
-    boolean isProbe() {
+    public boolean isProbe() {
         return probe;
     }
 
-    void markProbe() {
+    public void markProbe() {
         probe = true;
     }
 
@@ -289,7 +290,7 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
     }
 
     /** Records that the remote consumer has accepted the delivery in a transaction. */
-    void enlist() {
+    public void enlist() {
         enlisted = true;
         session.recordProgress();
     }
@@ -307,7 +308,7 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
         return claimInfo.suspect() || claimInfo.strikes().isPresent();
     }
 
-    BatchRole batchRole() {
+    public BatchRole batchRole() {
         return batchRole;
     }
 
@@ -316,7 +317,7 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
     }
 
     /** Passes the delivery to the application as the next message of a batch. Returns false if the application must not get it. */
-    boolean joinBatch(EngineDelivery previous) {
+    public boolean joinBatch(EngineDelivery previous) {
         batchRole = BatchRole.MEMBER;
         boolean joined = session.dispatch().sessionDispatcher().present(this);
         if (joined) {
@@ -330,7 +331,7 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
         return sendsBefore;
     }
 
-    void sendsBefore(int messages) {
+    public void sendsBefore(int messages) {
         sendsBefore = OptionalInt.of(messages);
     }
 
@@ -341,12 +342,11 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
         }
     }
 
-    @Nullable
-    Submission submission() {
+    public @Nullable Submission submission() {
         return submission;
     }
 
-    boolean mustRunAlone() {
+    public boolean mustRunAlone() {
         return deliveryCount > 1 || doubted();
     }
 
@@ -361,12 +361,12 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
     }
 
     /** Returns how often the message was the oldest unsettled one on a lost connection (docs/guarantees.md). */
-    int strikes() {
+    public int strikes() {
         return claimInfo.strikes().orElse(0);
     }
 
     /** See {@link RemoteReturns#returnDoubted}. */
-    void returnDoubted(boolean strike, boolean wasProbe) {
+    public void returnDoubted(boolean strike, boolean wasProbe) {
         session.dispatch().remoteReturns().returnDoubted(this, strike, wasProbe);
     }
 
@@ -478,7 +478,7 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
         return isRemote() || session.flow().isOverHttp();
     }
 
-    EngineSession session() {
+    public EngineSession session() {
         return session;
     }
 
@@ -508,7 +508,7 @@ public final class EngineDelivery implements Delivery, AnnotatedDelivery, Endpoi
     }
 
     /** Returns the message without counting an attempt, unless it is already being settled. */
-    void release() {
+    public void release() {
         if (beginReleasing()) {
             session.dispatch().sessionDispatcher().release(this);
         }

@@ -134,8 +134,7 @@ public abstract class EngineFlow
         end(ErrorCode.ACCESS_DENIED, reason);
     }
 
-    @Nullable
-    SelectorScan scan() {
+    public @Nullable SelectorScan scan() {
         return scan;
     }
 
@@ -152,15 +151,15 @@ public abstract class EngineFlow
         }
     }
 
-    EndpointDispatch dispatch() {
+    public EndpointDispatch dispatch() {
         return dispatch;
     }
 
-    boolean isClosed() {
+    public boolean isClosed() {
         return closed;
     }
 
-    List<EngineSession> sessions() {
+    public List<EngineSession> sessions() {
         return sessions;
     }
 
@@ -186,7 +185,7 @@ public abstract class EngineFlow
     protected abstract DeliveryPolicy createPolicy(EndpointConfig config);
 
     /** Returns the consumer's policy for the endpoint's current configuration. */
-    DeliveryPolicy policy() {
+    public DeliveryPolicy policy() {
         EndpointConfig config = dispatch.config();
         CachedPolicy cached = policy;
         if (cached == null || cached.config() != config) {
@@ -242,21 +241,20 @@ public abstract class EngineFlow
     }
 
     /** Returns null unless the consumer is a bean that can pause. */
-    @Nullable
-    FlowOutage outage() {
+    public @Nullable FlowOutage outage() {
         return outage;
     }
 
-    void attachOutage(FlowOutage attached) {
+    public void attachOutage(FlowOutage attached) {
         outage = attached;
     }
 
-    boolean isFailing() {
+    public boolean isFailing() {
         FlowOutage current = outage;
         return current != null && current.isFailing();
     }
 
-    boolean isPaused() {
+    public boolean isPaused() {
         return pausedUntilMillis() != 0;
     }
 
@@ -266,7 +264,7 @@ public abstract class EngineFlow
         return current == null ? 0 : current.pausedUntilMillis();
     }
 
-    String clientName() {
+    public String clientName() {
         return request.clientName();
     }
 
@@ -274,7 +272,7 @@ public abstract class EngineFlow
         return request.serialBean();
     }
 
-    String selector() {
+    public String selector() {
         return request.selector();
     }
 
@@ -361,7 +359,7 @@ public abstract class EngineFlow
         return request;
     }
 
-    boolean sharesClientSession(EngineFlow other) {
+    public boolean sharesClientSession(EngineFlow other) {
         return !request.clientSession().isEmpty() && request.clientSession().equals(other.request.clientSession());
     }
 
@@ -378,7 +376,7 @@ public abstract class EngineFlow
         return retryShare;
     }
 
-    int inFlight() {
+    public int inFlight() {
         return inFlight;
     }
 
@@ -391,7 +389,7 @@ public abstract class EngineFlow
     }
 
     /** Changes the number of deliveries in a remote client's open transaction. Does not need the dispatch monitor. */
-    void addEnlisted(int deliveries) {
+    public void addEnlisted(int deliveries) {
         enlisted.addAndGet(deliveries);
     }
 

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * A serial stream of deliveries from one flow. One thread receives, and any thread may signal, settle or close. Its own
  * state is volatile, and the {@link DispatchMonitor} guards its deliveries in flight.
  */
-final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant {
+public final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant {
     private static final System.Logger LOG = SafeLogger.of(EngineSession.class);
     private static final long NOTHING = -1;
 
@@ -73,7 +73,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
                 dispatch.context().wakeUps(), () -> dispatch.sessionDispatcher().stopWaiting(this));
     }
 
-    EndpointDispatch dispatch() {
+    public EndpointDispatch dispatch() {
         return dispatch;
     }
 
@@ -81,7 +81,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         return dispatch.failures();
     }
 
-    void markRemote(ConsumerConnection remote) {
+    public void markRemote(ConsumerConnection remote) {
         connection = remote;
     }
 
@@ -90,7 +90,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         return takesTurns && !closed;
     }
 
-    void takesTurns(boolean now) {
+    public void takesTurns(boolean now) {
         boolean leaves = takesTurns && !now;
         takesTurns = now;
         if (leaves) {
@@ -115,7 +115,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         return connection != null && connection == other.connection;
     }
 
-    BeanCommit beanCommit() {
+    public BeanCommit beanCommit() {
         return beanCommit;
     }
 
@@ -197,8 +197,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     }
 
     /** Takes the first of these messages that is still free and matches the selector. None may belong to a group or partition. */
-    @Nullable
-    EngineDelivery takeFirstOf(List<Long> msgIds) {
+    public @Nullable EngineDelivery takeFirstOf(List<Long> msgIds) {
         SelectorScan scan = flow.scan();
         for (long msgId : msgIds) {
             if ((scan == null || new SelectiveClaim(dispatch, this, scan).matches(msgId))
@@ -209,8 +208,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         return null;
     }
 
-    @Nullable
-    EngineDelivery takeNext(BooleanSupplier timedOut) {
+    public @Nullable EngineDelivery takeNext(BooleanSupplier timedOut) {
         return takeNext(timedOut, msgId -> false, () -> false);
     }
 
@@ -218,8 +216,8 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
      * @param skip gets each claimed message, and returns whether it has given up the claim
      * @param skippedEnough ends the search
      */
-    @Nullable
-    EngineDelivery takeNext(BooleanSupplier timedOut, LongPredicate skip, BooleanSupplier skippedEnough) {
+    public @Nullable EngineDelivery takeNext(
+            BooleanSupplier timedOut, LongPredicate skip, BooleanSupplier skippedEnough) {
         for (long skipped = 0; !skippedEnough.getAsBoolean(); skipped++) {
             // Many messages may be waiting for an earlier one with their key, so limit the search. The next call
             // continues behind those that this call has skipped.
@@ -272,12 +270,12 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     }
 
     /** As {@link #present}, for a remote consumer: nothing is recorded in the log. */
-    boolean send(EngineDelivery delivery, Runnable onOutcome) {
+    public boolean send(EngineDelivery delivery, Runnable onOutcome) {
         return dispatcher.send(delivery, onOutcome);
     }
 
     /** Signals a session of the endpoint that can take a message. */
-    void forwardSignal() {
+    public void forwardSignal() {
         dispatcher.forwardSignal();
     }
 
@@ -322,7 +320,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     }
 
     /** Returns this session, or its guest at another flow. */
-    EngineSession sessionAt(EngineFlow other) {
+    public EngineSession sessionAt(EngineFlow other) {
         return other == flow
                 ? this
                 : guests.computeIfAbsent(other, key -> new EngineSession(key.dispatch(), key, beanCommit));
@@ -401,7 +399,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     }
 
     /** Runs a consumer's callback, on another thread unless it only hands work over. */
-    void execute(@Nullable Runnable callback) {
+    public void execute(@Nullable Runnable callback) {
         signal.execute(callback);
     }
 
@@ -473,7 +471,7 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
     }
 
     /** Closes the session and passes its unsettled deliveries to {@code unsettledHandler}. */
-    void close(Consumer<EngineDelivery> unsettledHandler) {
+    public void close(Consumer<EngineDelivery> unsettledHandler) {
         if (closed) {
             return;
         }
@@ -485,11 +483,11 @@ final class EngineSession implements ConsumerSession, RedoBatch.Source, Claimant
         signalClosed();
     }
 
-    DispatchContext context() {
+    public DispatchContext context() {
         return dispatch.context();
     }
 
-    boolean isClosed() {
+    public boolean isClosed() {
         return closed;
     }
 

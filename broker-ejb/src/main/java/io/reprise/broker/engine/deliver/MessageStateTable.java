@@ -11,6 +11,7 @@ import io.reprise.broker.engine.deliver.order.GroupOrder;
 import io.reprise.broker.engine.deliver.order.Partitions;
 import io.reprise.broker.engine.deliver.order.PrefetchBuffers;
 import io.reprise.broker.engine.deliver.order.RetryShare;
+import io.reprise.broker.engine.deliver.state.AttemptCounts;
 import io.reprise.broker.engine.deliver.state.DeliveryState;
 import io.reprise.broker.engine.deliver.state.TransitionChecker;
 import io.reprise.broker.engine.deliver.statistics.MessageStatus;

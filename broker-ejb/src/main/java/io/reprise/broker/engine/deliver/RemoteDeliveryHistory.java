@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.collection.PackedMap;
+import io.reprise.broker.engine.deliver.state.ConsumerAnnotations;
 import io.reprise.broker.model.message.LargeBody;
 import java.util.HashMap;
 import java.util.HashSet;

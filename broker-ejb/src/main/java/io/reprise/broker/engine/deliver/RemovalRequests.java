@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.deliver.state.RemovalRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.deliver.failure.DeadLetterCapacity;
+import io.reprise.broker.engine.deliver.state.RemovalRequest;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.delivery.DeathReason;

@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
-import io.reprise.broker.engine.deliver.UnappliedSends.Send;
 import io.reprise.broker.engine.deliver.order.SelectorScan;
+import io.reprise.broker.engine.deliver.state.UnappliedSends.Send;
 import io.reprise.broker.engine.log.KeyDigest;
 import io.reprise.broker.engine.log.MessageKeys;
 import io.reprise.broker.model.endpoint.EndpointSettings;
@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a receive see the {@link UnappliedSends} that are due for it. It waits only if it would otherwise get nothing, or a message that
+ * Lets a receive see the {@code UnappliedSends} that are due for it. It waits only if it would otherwise get nothing, or a message that
  * such a send overtakes or replaces. Used by the session's receiving thread.
  *
  * @param take takes from what has been applied

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.deliver.failure.DeadLetterCapacity;
+import io.reprise.broker.engine.deliver.lock.LockTable;
 import io.reprise.broker.engine.deliver.state.InDoubtAcks;
 import io.reprise.broker.engine.deliver.statistics.ArrivalTimes;
 import io.reprise.broker.engine.deliver.statistics.DispatchCounters;

@@ -6,7 +6,7 @@ import io.reprise.broker.engine.deliver.ConsumerTrouble;
 import io.reprise.broker.engine.deliver.ConsumerTrouble.IdleDelivery;
 import io.reprise.broker.engine.deliver.ConsumerTrouble.Suspect;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
-import io.reprise.broker.engine.deliver.EndpointRedo;
+import io.reprise.broker.engine.deliver.redo.EndpointRedo;
 import io.reprise.broker.engine.deliver.statistics.DispatchMetrics;
 import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.object.ObjectDirectory;

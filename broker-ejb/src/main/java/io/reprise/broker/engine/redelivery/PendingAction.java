@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.redelivery;
 
-import io.reprise.broker.engine.deliver.RemovalRequest;
+import io.reprise.broker.engine.deliver.state.RemovalRequest;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;

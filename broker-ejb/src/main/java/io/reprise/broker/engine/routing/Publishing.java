@@ -3,7 +3,7 @@ package io.reprise.broker.engine.routing;
 import io.reprise.broker.engine.commit.Draft;
 import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.deliver.UnappliedSends;
+import io.reprise.broker.engine.deliver.state.UnappliedSends;
 import io.reprise.broker.engine.live.LiveStore;
 import io.reprise.broker.engine.redelivery.RollbackDelays;
 import io.reprise.broker.engine.slot.SlotLeases;

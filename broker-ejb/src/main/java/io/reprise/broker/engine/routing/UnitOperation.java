@@ -6,7 +6,7 @@ import io.reprise.broker.engine.commit.Operation;
 import io.reprise.broker.engine.commit.Outcomes;
 import io.reprise.broker.engine.commit.RoutingDecision;
 import io.reprise.broker.engine.deliver.EngineDelivery;
-import io.reprise.broker.engine.deliver.UnappliedSends;
+import io.reprise.broker.engine.deliver.state.UnappliedSends;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.Removal;

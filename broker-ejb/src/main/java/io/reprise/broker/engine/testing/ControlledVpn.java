@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.testing;
 
-import io.reprise.broker.engine.deliver.EngineConnection;
+import io.reprise.broker.engine.deliver.remote.EngineConnection;
 import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.EndpointKind;

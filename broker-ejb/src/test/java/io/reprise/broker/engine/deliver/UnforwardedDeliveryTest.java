@@ -2,6 +2,7 @@ package io.reprise.broker.engine.deliver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.deliver.remote.EngineConnection;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.spi.consumer.ConnectionEnd;

@@ -3,7 +3,7 @@ package io.reprise.broker.engine.redelivery;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.deliver.EngineConnection;
+import io.reprise.broker.engine.deliver.remote.EngineConnection;
 import io.reprise.broker.engine.fixture.ScriptedBean;
 import io.reprise.broker.engine.fixture.SteadyState;
 import io.reprise.broker.engine.vpn.TestVpn;

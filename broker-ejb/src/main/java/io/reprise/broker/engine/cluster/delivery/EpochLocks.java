@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.cluster.delivery;
 
-import io.reprise.broker.engine.deliver.LockTable;
+import io.reprise.broker.engine.deliver.lock.LockTable;
 import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.feature.FeatureHost;
 import io.reprise.broker.engine.feature.LocalVpn;

@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.cluster.delivery;
 
 import io.reprise.broker.engine.cluster.Link;
-import io.reprise.broker.engine.deliver.EngineConnection;
+import io.reprise.broker.engine.deliver.remote.EngineConnection;
 import io.reprise.broker.model.spi.consumer.ConnectionEnd;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

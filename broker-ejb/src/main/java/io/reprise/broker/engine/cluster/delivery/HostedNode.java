@@ -6,7 +6,7 @@ import io.reprise.broker.engine.cluster.LinkHandler;
 import io.reprise.broker.engine.cluster.LinkedDelivery;
 import io.reprise.broker.engine.cluster.Reply;
 import io.reprise.broker.engine.deliver.EngineFlow;
-import io.reprise.broker.engine.deliver.Fence;
+import io.reprise.broker.engine.deliver.lock.Fence;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Browse;
 import io.reprise.broker.model.delivery.Delivery;

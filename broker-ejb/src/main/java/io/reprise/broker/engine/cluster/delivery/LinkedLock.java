@@ -2,7 +2,7 @@ package io.reprise.broker.engine.cluster.delivery;
 
 import io.reprise.broker.engine.cluster.Link;
 import io.reprise.broker.engine.cluster.LinkedDelivery;
-import io.reprise.broker.engine.deliver.Fence;
+import io.reprise.broker.engine.deliver.lock.Fence;
 import io.reprise.broker.model.delivery.FlowEnd;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.publish.CommitOutcome;

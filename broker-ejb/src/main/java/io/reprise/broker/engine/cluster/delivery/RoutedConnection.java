@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.cluster.delivery;
 
-import io.reprise.broker.engine.deliver.EngineConnection;
+import io.reprise.broker.engine.deliver.remote.EngineConnection;
 import io.reprise.broker.model.spi.consumer.ConnectionEnd;
 import io.reprise.broker.model.spi.consumer.ConsumerConnection;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.replay.feed;
 
-import io.reprise.broker.engine.deliver.EndpointRedo;
+import io.reprise.broker.engine.deliver.redo.EndpointRedo;
 import io.reprise.broker.engine.log.Consumption;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointReplay;

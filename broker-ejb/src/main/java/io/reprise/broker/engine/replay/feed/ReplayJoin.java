@@ -2,7 +2,7 @@ package io.reprise.broker.engine.replay.feed;
 
 import io.reprise.broker.engine.commit.OverflowControl;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
-import io.reprise.broker.engine.deliver.EndpointRedo;
+import io.reprise.broker.engine.deliver.redo.EndpointRedo;
 import io.reprise.broker.engine.log.Redo;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointState;

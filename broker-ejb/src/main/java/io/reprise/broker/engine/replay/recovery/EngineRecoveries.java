@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.replay.recovery;
 
-import io.reprise.broker.engine.deliver.RecoveryGate;
+import io.reprise.broker.engine.deliver.redo.RecoveryGate;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.log.Consumption;

@@ -2,8 +2,8 @@ package io.reprise.broker.engine.replay.recovery;
 
 import io.reprise.broker.engine.commit.ConfigurationPlan;
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.deliver.EndpointRedo;
-import io.reprise.broker.engine.deliver.RecoveryGate;
+import io.reprise.broker.engine.deliver.redo.EndpointRedo;
+import io.reprise.broker.engine.deliver.redo.RecoveryGate;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.NodeCommits;
 import io.reprise.broker.engine.replay.point.ApplicationAccess;

@@ -2,7 +2,7 @@ package io.reprise.broker.engine.replay.recovery;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
-import io.reprise.broker.engine.deliver.EndpointRedo;
+import io.reprise.broker.engine.deliver.redo.EndpointRedo;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.NodeApplications;
 import io.reprise.broker.engine.feature.VpnEpoch;

@@ -2,7 +2,7 @@ package io.reprise.broker.engine.replay.recovery;
 
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
-import io.reprise.broker.engine.deliver.EndpointRedo;
+import io.reprise.broker.engine.deliver.redo.EndpointRedo;
 import io.reprise.broker.model.management.FlowView;
 import io.reprise.broker.model.replay.RecoveryOptions;
 import java.time.Duration;

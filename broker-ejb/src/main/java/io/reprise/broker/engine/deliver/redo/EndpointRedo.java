@@ -1,5 +1,12 @@
-package io.reprise.broker.engine.deliver;
+package io.reprise.broker.engine.deliver.redo;
 
+import io.reprise.broker.engine.deliver.ConsumerTrouble;
+import io.reprise.broker.engine.deliver.EndpointAccess;
+import io.reprise.broker.engine.deliver.EndpointDispatch;
+import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.deliver.EngineSession;
+import io.reprise.broker.engine.deliver.RedoOrder;
+import io.reprise.broker.engine.deliver.state.Submission;
 import io.reprise.broker.engine.log.Consumption;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Redo;

@@ -1,4 +1,4 @@
-package io.reprise.broker.engine.deliver;
+package io.reprise.broker.engine.deliver.lock;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -20,7 +20,7 @@ public final class LockTable {
     private @Nullable String endReason;
 
     /** @param token a delivery token of this ownership epoch */
-    LockTable(long token) {
+    public LockTable(long token) {
         fence = new Fence(token);
     }
 
@@ -49,7 +49,7 @@ public final class LockTable {
         term.incrementAndGet();
     }
 
-    void end(String reason) {
+    public void end(String reason) {
         List<Held> all;
         synchronized (this) {
             endReason = reason;

@@ -1,5 +1,10 @@
-package io.reprise.broker.engine.deliver;
+package io.reprise.broker.engine.deliver.outage;
 
+import io.reprise.broker.engine.deliver.EndpointAccess;
+import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.deliver.EngineFlow;
+import io.reprise.broker.engine.deliver.EngineSession;
+import io.reprise.broker.engine.deliver.FlowOutage;
 import io.reprise.broker.engine.deliver.failure.FailedMessages;
 import io.reprise.broker.engine.deliver.failure.FailedMessages.Failure;
 import io.reprise.broker.engine.deliver.failure.FailureVerdict;

@@ -1,4 +1,4 @@
-package io.reprise.broker.engine.deliver;
+package io.reprise.broker.engine.deliver.state;
 
 import io.reprise.broker.engine.configuration.EngineSettings;
 import io.reprise.broker.engine.configuration.PollWait;
@@ -84,7 +84,7 @@ public final class UnappliedSends {
             return !message.topic().isQueueTopic() && topics.test(message.topic());
         }
 
-        boolean goesTo(long endpointId) {
+        public boolean goesTo(long endpointId) {
             for (long id : endpointIds) {
                 if (id == endpointId) {
                     return true;
@@ -156,7 +156,7 @@ public final class UnappliedSends {
     }
 
     /** Whether any has another priority than the default. */
-    boolean hasPriorities() {
+    public boolean hasPriorities() {
         return prioritized.get() > 0;
     }
 

@@ -1,4 +1,4 @@
-package io.reprise.broker.engine.deliver;
+package io.reprise.broker.engine.deliver.lock;
 
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.message.Message;

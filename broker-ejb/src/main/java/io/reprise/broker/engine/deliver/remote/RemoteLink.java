@@ -1,5 +1,7 @@
-package io.reprise.broker.engine.deliver;
+package io.reprise.broker.engine.deliver.remote;
 
+import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.deliver.EngineSession;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.live.Expiry;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;

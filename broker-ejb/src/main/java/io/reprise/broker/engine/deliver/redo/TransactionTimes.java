@@ -1,5 +1,6 @@
-package io.reprise.broker.engine.deliver;
+package io.reprise.broker.engine.deliver.redo;
 
+import io.reprise.broker.engine.deliver.state.Submission;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,5 +1,7 @@
-package io.reprise.broker.engine.deliver;
+package io.reprise.broker.engine.deliver.redo;
 
+import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.deliver.EngineSession;
 import io.reprise.broker.engine.log.Consumption;
 import io.reprise.broker.engine.log.WorkOrder;
 import java.util.Map;

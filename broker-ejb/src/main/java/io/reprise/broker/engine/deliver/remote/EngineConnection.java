@@ -1,5 +1,7 @@
-package io.reprise.broker.engine.deliver;
+package io.reprise.broker.engine.deliver.remote;
 
+import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.deliver.EngineSession;
 import io.reprise.broker.model.spi.consumer.ConnectionEnd;
 import io.reprise.broker.model.spi.consumer.ConsumerConnection;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
@@ -12,7 +14,7 @@ import java.util.function.LongPredicate;
 
 /**
  * The consumers ({@link RemoteLink}s) of one AMQP or MQTT connection. Its monitor guards them; it is taken before a
- * {@link DispatchMonitor}, and never held across I/O.
+ * {@code DispatchMonitor}, and never held across I/O.
  */
 public final class EngineConnection implements ConsumerConnection {
 

@@ -1,7 +1,8 @@
-package io.reprise.broker.engine.deliver;
+package io.reprise.broker.engine.deliver.redo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.deliver.state.Submission;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

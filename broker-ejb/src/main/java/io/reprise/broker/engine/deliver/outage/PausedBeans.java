@@ -1,5 +1,10 @@
-package io.reprise.broker.engine.deliver;
+package io.reprise.broker.engine.deliver.outage;
 
+import io.reprise.broker.engine.deliver.BeanOutages;
+import io.reprise.broker.engine.deliver.ConsumerTrouble;
+import io.reprise.broker.engine.deliver.EndpointAccess;
+import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.deliver.EngineFlow;
 import io.reprise.broker.engine.deliver.failure.StoredPause;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.ConsumerPause;

@@ -1,5 +1,8 @@
-package io.reprise.broker.engine.deliver;
+package io.reprise.broker.engine.deliver.outage;
 
+import io.reprise.broker.engine.deliver.EndpointAccess;
+import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.deliver.EngineSession;
 import java.time.Duration;
 
 /**

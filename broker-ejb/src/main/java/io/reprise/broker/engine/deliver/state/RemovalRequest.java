@@ -1,4 +1,4 @@
-package io.reprise.broker.engine.deliver;
+package io.reprise.broker.engine.deliver.state;
 
 import io.reprise.broker.model.management.MessageAction;
 

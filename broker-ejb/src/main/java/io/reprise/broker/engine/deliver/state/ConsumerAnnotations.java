@@ -1,13 +1,13 @@
-package io.reprise.broker.engine.deliver;
+package io.reprise.broker.engine.deliver.state;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
  * What consumers have left on an endpoint's messages; see {@link io.reprise.broker.model.spi.consumer.AnnotatedDelivery}.
- * Above 4 MiB, the oldest are dropped. Guarded by the {@link DispatchMonitor}.
+ * Above 4 MiB, the oldest are dropped. Guarded by the {@code DispatchMonitor}.
  */
-final class ConsumerAnnotations {
+public final class ConsumerAnnotations {
     private static final byte[] NONE = {};
     private static final int MAX_BYTES = 4 << 20;
     private static final int ENTRY_BYTES = 80;
@@ -15,11 +15,11 @@ final class ConsumerAnnotations {
     private final Map<Long, byte[]> byMsgId = new LinkedHashMap<>(0);
     private long totalBytes;
 
-    byte[] of(long msgId) {
+    public byte[] of(long msgId) {
         return byMsgId.isEmpty() ? NONE : byMsgId.getOrDefault(msgId, NONE);
     }
 
-    void put(long msgId, byte[] annotations) {
+    public void put(long msgId, byte[] annotations) {
         forget(msgId);
         byMsgId.put(msgId, annotations);
         totalBytes += ENTRY_BYTES + annotations.length;
@@ -28,7 +28,7 @@ final class ConsumerAnnotations {
         }
     }
 
-    void forget(long msgId) {
+    public void forget(long msgId) {
         byte[] removed = byMsgId.isEmpty() ? null : byMsgId.remove(msgId);
         if (removed != null) {
             totalBytes -= ENTRY_BYTES + removed.length;

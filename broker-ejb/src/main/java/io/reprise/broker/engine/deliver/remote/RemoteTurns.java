@@ -1,5 +1,7 @@
-package io.reprise.broker.engine.deliver;
+package io.reprise.broker.engine.deliver.remote;
 
+import io.reprise.broker.engine.deliver.EngineSession;
+import io.reprise.broker.engine.deliver.SessionTurns;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -11,7 +13,7 @@ import java.util.function.Predicate;
 /**
  * Shares an endpoint's messages among the remote sessions that have credit. A message in a client's buffer cannot be taken back, so the
  * first session to wake must not take a whole burst. Each takes its round-robin share in one go, which needs no thread switch per message.
- * Guarded by the {@link DispatchMonitor}.
+ * Guarded by the {@code DispatchMonitor}.
  */
 public final class RemoteTurns implements SessionTurns {
     /** Bounds the work per message. With more sessions than this, the shares are less even. */

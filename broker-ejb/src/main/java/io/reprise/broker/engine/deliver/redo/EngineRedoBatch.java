@@ -1,5 +1,8 @@
-package io.reprise.broker.engine.deliver;
+package io.reprise.broker.engine.deliver.redo;
 
+import io.reprise.broker.engine.deliver.EngineDelivery;
+import io.reprise.broker.engine.deliver.EngineFlow;
+import io.reprise.broker.engine.deliver.EngineSession;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.FlowDecorator;

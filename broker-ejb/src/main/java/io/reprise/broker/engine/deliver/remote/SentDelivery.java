@@ -1,5 +1,6 @@
-package io.reprise.broker.engine.deliver;
+package io.reprise.broker.engine.deliver.remote;
 
+import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.DeliveryFailure;

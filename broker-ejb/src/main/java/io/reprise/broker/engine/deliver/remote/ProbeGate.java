@@ -1,5 +1,7 @@
-package io.reprise.broker.engine.deliver;
+package io.reprise.broker.engine.deliver.remote;
 
+import io.reprise.broker.engine.deliver.DispatchContext;
+import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.model.work.ExponentialBackoff;
 import java.time.Duration;
 import java.util.Collections;
