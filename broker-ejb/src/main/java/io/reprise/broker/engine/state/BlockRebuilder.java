@@ -25,8 +25,8 @@ final class BlockRebuilder {
      */
     IndexBlock rebuild(long firstCommitNo, long endCommitNo) {
         IndexBlock block = new IndexBlock(firstCommitNo);
-        for (long from = firstCommitNo; from < endCommitNo; from += Recovery.HEADS_PER_READ) {
-            store.readHeads(from, Math.min(endCommitNo, from + Recovery.HEADS_PER_READ) - 1)
+        for (long from = firstCommitNo; from < endCommitNo; from += IndexLoader.HEADS_PER_READ) {
+            store.readHeads(from, Math.min(endCommitNo, from + IndexLoader.HEADS_PER_READ) - 1)
                     .forEach(entry -> add(block, entry));
         }
         skipTo(block, endCommitNo);
@@ -53,8 +53,8 @@ final class BlockRebuilder {
         skipTo(block, entry.commitNo());
         int slot = block.filled++;
         block.existing++;
-        block.flags[slot] = (byte)
-                (IndexBlock.EXISTS | EntryReferences.flags(head, logged) | (mayOpenEpoch ? IndexBlock.OPENING : 0));
+        block.flags[slot] =
+                (byte) (IndexBlock.EXISTS | EntryFlags.of(head, logged) | (mayOpenEpoch ? IndexBlock.OPENING : 0));
         block.setFirstMsgId(slot, ids == 0 ? nextMsgId : entry.firstMsgId());
         block.messages.set(slot, ids);
         block.setLogged(slot, logged);

@@ -14,7 +14,7 @@ import java.util.TreeSet;
  * Tracks which parts of the state differ from their checkpoint rows, and since which commit, oldest first. Recovery
  * after a crash must start at the oldest of those commits [LOG.md L15]. Used only by the committer thread.
  */
-final class DirtyRows {
+final class DirtyRows implements IndexRows {
     private final DirtyNotes notes = new DirtyNotes();
     private Map<CheckpointKey, Long> dirty = new LinkedHashMap<>();
     private Map<CheckpointKey, Long> writing = Map.of();
@@ -62,26 +62,27 @@ final class DirtyRows {
         }
     }
 
-    /** A block of the {@link EntryIndex} has filled, or its row must otherwise be in the next checkpoint. */
-    void markFull(long firstCommitNo) {
+    @Override
+    public void markFull(long firstCommitNo) {
         newBlocks.add(firstCommitNo);
         unwrittenBlocks.add(firstCommitNo);
     }
 
-    /** Marks an entry's block as changed after the last commit. No commit caused the change, so recovery need not start earlier. */
-    void markBlockOf(long commitNo, long lastCommitNo) {
-        long first = IndexBlock.firstCommitOfBlockWith(commitNo);
+    /** No commit caused the change, so recovery need not start earlier. */
+    @Override
+    public void markBlockOf(long commitNo, long lastCommitNo) {
+        long first = EntryIndex.firstCommitOfBlockWith(commitNo);
         mark(new BlockKey(first), lastCommitNo + 1);
         unwrittenBlocks.add(first);
     }
 
-    /** Whether a block from one commit to before another may differ from its row. */
-    boolean hasUnwrittenBlock(long from, long end) {
+    @Override
+    public boolean hasUnwrittenBlock(long from, long end) {
         return !unwrittenBlocks.subSet(from, end).isEmpty();
     }
 
-    /** A segment was paged out or in. */
-    void markSegment(long firstCommitNo) {
+    @Override
+    public void markSegment(long firstCommitNo) {
         segments.add(new SegmentKey(firstCommitNo));
     }
 

@@ -437,6 +437,11 @@ public final class EntryIndex {
         }
     }
 
+    /** Returns the key of the checkpoint row that covers a commit. */
+    static long firstCommitOfBlockWith(long commitNo) {
+        return IndexBlock.firstCommitOfBlockWith(commitNo);
+    }
+
     synchronized void endRecount() {
         IdRanges ranges = new IdRanges((lane, first, last) -> addReferences(first, last));
         deferred.forEach(msgId -> ranges.visit(0, msgId));

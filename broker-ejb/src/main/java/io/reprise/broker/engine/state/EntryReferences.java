@@ -4,7 +4,6 @@ import io.reprise.broker.engine.collection.PackedMap;
 import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.BranchPrepared;
-import io.reprise.broker.engine.log.Effect.EpochOpened;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
@@ -66,31 +65,10 @@ final class EntryReferences {
         }
         long firstMsgId = head.messages().isEmpty() ? 0 : head.messages().get(0).msgId();
         int span = head.messages().isEmpty() ? 0 : (int) (lastIdOf(head) - firstMsgId + 1);
-        boolean full = entries.append(commitNo, firstMsgId, span, bodyBytes, references, flags(head, logged), logged);
+        boolean full =
+                entries.append(commitNo, firstMsgId, span, bodyBytes, references, EntryFlags.of(head, logged), logged);
         entries.setEstimate(commitNo, EntryUsage.estimate(head, headBytes, bodyBytes), unreferenced);
         return full;
-    }
-
-    /** Returns the {@link IndexBlock} flags that follow from an entry's metadata. */
-    static int flags(EntryHead head, LoggedPart logged) {
-        int flags = uploadFlags(head.messages()) | (logged.messages() > 0 ? IndexBlock.LOGGED : 0);
-        for (Effect effect : head.effects()) {
-            if (effect instanceof EpochOpened) {
-                flags |= IndexBlock.OPENING;
-            } else if (effect instanceof BranchPrepared prepared) {
-                flags |= IndexBlock.UNMEASURED | uploadFlags(prepared.work().messages());
-            }
-        }
-        return flags;
-    }
-
-    private static int uploadFlags(List<MessageSlot> slots) {
-        for (MessageSlot slot : slots) {
-            if (slot.body().chunks() != null || slot.body().upload() != null) {
-                return IndexBlock.UPLOADS | IndexBlock.UNMEASURED;
-            }
-        }
-        return 0;
     }
 
     /** Records the separately stored bodies (uploads) of these messages. */
@@ -101,7 +79,7 @@ final class EntryReferences {
                 uploads.open().adopt(chunks.upload());
             }
         }
-        if (!recovering && uploadFlags(slots) != 0) {
+        if (!recovering && EntryFlags.hasUploads(slots)) {
             uploads.referenced(slots);
         }
     }

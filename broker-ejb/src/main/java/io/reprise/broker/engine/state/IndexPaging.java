@@ -4,6 +4,7 @@ import io.reprise.broker.model.store.EntrySegment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,14 +26,16 @@ public final class IndexPaging {
     private static final int READ_AHEAD_ENTRIES = 20_000;
 
     private final EntryIndex index;
-    private final VpnState state;
+    private final IndexRows rows;
+    private final LongSupplier lastCommitNo;
 
     /** Consecutive blocks in memory. The end is exclusive. */
     public record Group(long firstCommitNo, long endCommitNo, boolean isPageable) {}
 
-    IndexPaging(VpnState state) {
-        this.index = state.entries();
-        this.state = state;
+    IndexPaging(EntryIndex index, IndexRows rows, LongSupplier lastCommitNo) {
+        this.index = index;
+        this.rows = rows;
+        this.lastCommitNo = lastCommitNo;
     }
 
     /** Returns the number of entries whose blocks are in memory. Any thread. */
@@ -107,8 +110,7 @@ public final class IndexPaging {
     public boolean pageOut(Group group) {
         synchronized (index) {
             List<IndexBlock> blocks = blocksFrom(group.firstCommitNo(), group.endCommitNo(), BLOCKS_PER_SEGMENT);
-            if (!isPageable(blocks)
-                    || state.dirty().hasUnwrittenBlock(blocks.get(0).firstCommitNo, group.endCommitNo())) {
+            if (!isPageable(blocks) || rows.hasUnwrittenBlock(blocks.get(0).firstCommitNo, group.endCommitNo())) {
                 return false;
             }
             Segment segment = new Segment(SegmentSummary.of(blocks), firstUnscrubbed(blocks));
@@ -121,7 +123,7 @@ public final class IndexPaging {
             blocks.forEach(index::forget);
             index.segments.add(segment);
             index.logged().pagedOut(blocks, segment);
-            state.dirty().markSegment(segment.firstCommitNo());
+            rows.markSegment(segment.firstCommitNo());
             return true;
         }
     }
@@ -204,11 +206,11 @@ public final class IndexPaging {
         index.segments.remove(segment);
         index.usage.add(segment, -1);
         index.logged().pagedIn(segment, blocks);
-        state.dirty().markSegment(segment.firstCommitNo());
+        rows.markSegment(segment.firstCommitNo());
         blocks.forEach(block -> restore(block, segment));
         for (Segment.Change change : segment.changes) {
             index.update(change.commitNo(), change.action());
-            state.dirty().markBlockOf(change.commitNo(), state.lastCommitNo());
+            rows.markBlockOf(change.commitNo(), lastCommitNo.getAsLong());
         }
         for (SegmentSummary.HeldEntry held : segment.summary.held()) {
             if (segment.references.hasShrunk(held.commitNo())) {

@@ -8,7 +8,6 @@ import io.reprise.broker.engine.store.CheckpointHeader;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.store.BacklogRow;
@@ -25,24 +24,16 @@ import io.reprise.broker.model.store.PublisherSequence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Rebuilds a VPN's state from its checkpoint and the log entries (commits) after it [LOG.md L9, L11, L15]. Not thread-safe. */
 public final class Recovery {
-    private static final System.Logger LOG = SafeLogger.of(Recovery.class);
-
-    /** An entry's metadata can be a third of its 1 MB [LOG.md L4]. This many fit in memory even in that case. */
-    static final int HEADS_PER_READ = 128;
 
     private final VpnStore store;
     private final @Nullable Function<LogEntry, EntryHead> substitute;
     private final VpnState state = new VpnState();
-    private final List<EntrySegment> damagedSegments = new ArrayList<>();
-
-    /** What is wrong with each unreadable block of the index, by its first commit. */
-    private final Map<Long, String> damagedBlocks = new TreeMap<>();
+    private final IndexLoader index;
 
     private final List<BranchState> branches = new ArrayList<>();
     private final List<Map.Entry<String, PublisherWindow>> publishers = new ArrayList<>();
@@ -50,6 +41,7 @@ public final class Recovery {
     private Recovery(VpnStore store, @Nullable Function<LogEntry, EntryHead> substitute) {
         this.substitute = substitute;
         this.store = store;
+        this.index = new IndexLoader(store, state.entries(), state.dirty());
     }
 
     /**
@@ -77,13 +69,9 @@ public final class Recovery {
 
     private Recovered run() {
         state.beginRecovery();
-        state.entries().cache.readFrom(store);
+
         CheckpointHeader header = store.loadCheckpoint(this::load);
-        for (EntrySegment damaged : damagedSegments) {
-            store.readEntryBlocks(damaged.firstCommitNo(), damaged.endCommitNo())
-                    .forEach(this::load);
-            state.dirty().markSegment(damaged.firstCommitNo());
-        }
+        index.loadDamagedSegments();
         branches.forEach(state::addBranch);
         state.loadPublishers(publishers);
         store.acks().newestBefore(Long.MAX_VALUE, 1).forEach(state.acks()::load);
@@ -114,7 +102,7 @@ public final class Recovery {
                     "checkpoint includes entry " + checkpoint.asOf() + ", the log ends at " + header.tailCommitNo(),
                     null);
         }
-        damagedBlocks.forEach((first, problem) -> rebuildBlock(first, problem, header.tailCommitNo()));
+        index.rebuildDamagedBlocks(header.tailCommitNo());
         state.loadCommitNo(from - 1);
         applyTail(from, header.tailCommitNo());
         state.paging().pageInAt(state.log().trimmedThroughMsgId());
@@ -131,7 +119,7 @@ public final class Recovery {
     private void applyTail(long from, long tail) {
         long next = from;
         while (next <= tail) {
-            List<LogEntry> entries = store.readHeads(next, Math.min(tail, next + HEADS_PER_READ - 1));
+            List<LogEntry> entries = store.readHeads(next, Math.min(tail, next + IndexLoader.HEADS_PER_READ - 1));
             for (LogEntry entry : entries) {
                 if (entry.commitNo() != next) {
                     throw missing(next, entry.commitNo());
@@ -221,48 +209,11 @@ public final class Recovery {
                     EntryCodec.decodeWork(branch.content()),
                     branch.asOf()));
         } else if (row instanceof EntrySegment segment) {
-            loadSegment(segment);
+            index.load(segment);
         } else if (row instanceof EntryBlock block) {
-            loadBlock(block);
+            index.load(block);
         } else {
             throw new IllegalStateException("row of " + row.getClass().getName());
-        }
-    }
-
-    private void loadBlock(EntryBlock row) {
-        try {
-            state.entries().load(IndexBlockCodec.decode(row.firstCommitNo(), row.content()));
-        } catch (MalformedWireException e) {
-            damagedBlocks.put(row.firstCommitNo(), String.valueOf(e.getMessage()));
-        }
-    }
-
-    private void rebuildBlock(long firstCommitNo, String problem, long tailCommitNo) {
-        EntryIndex index = state.entries();
-        long end = Math.min(firstCommitNo + IndexBlock.ENTRIES, tailCommitNo + 1);
-        try {
-            IndexBlock block =
-                    new BlockRebuilder(store, index.nextMsgIdBefore(firstCommitNo)).rebuild(firstCommitNo, end);
-            if (block.existing > 0) {
-                index.load(block);
-            }
-        } catch (MalformedWireException e) {
-            throw corruptCheckpoint(
-                    new IndexDamage.Finding(firstCommitNo, end, problem, String.valueOf(e.getMessage())).text(), e);
-        }
-        state.dirty().markFull(firstCommitNo);
-        index.damage().add(new IndexDamage.Finding(firstCommitNo, end, problem, ""));
-    }
-
-    private void loadSegment(EntrySegment row) {
-        try {
-            state.entries().load(SegmentCodec.decode(row));
-        } catch (MalformedWireException e) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "The summary of the log entries from " + row.firstCommitNo() + " of VPN '" + store.vpn()
-                            + "' is damaged, and will be rebuilt: " + e.getMessage());
-            damagedSegments.add(row);
         }
     }
 }

@@ -93,7 +93,7 @@ public final class VpnState {
         lastTimeMillis = Math.max(lastTimeMillis, head.lastTimeMillis());
         log.apply(head);
         if (references.append(commitNo, head, headBytes, bodyBytes, endpoints.keySet())) {
-            dirty.markFull(IndexBlock.firstCommitOfBlockWith(commitNo));
+            dirty.markFull(EntryIndex.firstCommitOfBlockWith(commitNo));
         }
         for (MessageSlot slot : head.messages()) {
             keys.published(slot);
@@ -468,7 +468,7 @@ public final class VpnState {
 
     /** Returns the paging of the entry index, whose methods name their threads. */
     public IndexPaging paging() {
-        return new IndexPaging(this);
+        return new IndexPaging(entries(), dirty, this::lastCommitNo);
     }
 
     /** Returns the number of endpoints in each replay state, except {@code NONE}. */
