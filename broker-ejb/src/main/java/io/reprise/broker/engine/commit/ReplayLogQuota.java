@@ -3,8 +3,8 @@ package io.reprise.broker.engine.commit;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.endpoint.LogFilter;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
-import io.reprise.broker.engine.state.LoggedIndex;
 import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.engine.state.index.LoggedIndex;
 import io.reprise.broker.model.topic.TopicName;
 import org.jspecify.annotations.Nullable;
 

@@ -2,9 +2,9 @@ package io.reprise.broker.engine.commit;
 
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.Trimmed;
-import io.reprise.broker.engine.state.LogTotals;
-import io.reprise.broker.engine.state.LoggedIndex.Cut;
 import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.engine.state.index.LogTotals;
+import io.reprise.broker.engine.state.index.LoggedIndex.Cut;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.reprise.broker.engine.deliver;
 
+import io.reprise.broker.engine.collection.IdRanges;
 import io.reprise.broker.engine.deliver.state.InDoubtAcks;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.state.EndpointState;
-import io.reprise.broker.engine.state.IdRanges;
 import io.reprise.broker.engine.state.Note;
 import io.reprise.broker.engine.state.StoredKeys;
 import java.util.Collection;

@@ -3,7 +3,7 @@ package io.reprise.broker.engine.history;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
-import io.reprise.broker.engine.state.StorageUsage;
+import io.reprise.broker.engine.state.index.StorageUsage;
 import io.reprise.broker.engine.store.MessageHistoryTable;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.VpnSettings;

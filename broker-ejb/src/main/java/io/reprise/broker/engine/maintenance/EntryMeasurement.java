@@ -6,7 +6,7 @@ import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.UploadRef;
-import io.reprise.broker.engine.state.EntryUsage;
+import io.reprise.broker.engine.state.index.EntryUsage;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.store.LogEntry;
 import java.util.ArrayList;

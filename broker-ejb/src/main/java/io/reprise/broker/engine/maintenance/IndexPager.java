@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.maintenance;
 
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.state.IndexPaging;
+import io.reprise.broker.engine.state.index.IndexPaging;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -8,7 +8,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.reprise.broker.engine.commit.CommitListener;
 import io.reprise.broker.engine.room.BacklogMemory;
-import io.reprise.broker.engine.state.StorageUsage;
+import io.reprise.broker.engine.state.index.StorageUsage;
 import io.reprise.broker.model.build.BuildInfo;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveStatistics;

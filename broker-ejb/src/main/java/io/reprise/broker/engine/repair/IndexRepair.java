@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.repair;
 
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.state.IndexDamage;
+import io.reprise.broker.engine.state.index.IndexDamage;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;

@@ -4,9 +4,9 @@ import io.reprise.broker.engine.commit.ReplayLogTrim;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
 import io.reprise.broker.engine.maintenance.BackgroundTask;
-import io.reprise.broker.engine.state.LoggedIndex;
 import io.reprise.broker.engine.state.ReplayLogSummary;
 import io.reprise.broker.engine.state.VpnState;
+import io.reprise.broker.engine.state.index.LoggedIndex;
 
 /** Trims the messages that exceed the replay log's {@code maxMsgAge} [LOG.md L17]. Stateless. */
 record AgeTrimmer(VpnCore core) implements BackgroundTask {

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.collection.LaneBounds;
+import io.reprise.broker.engine.collection.LaneVisitor;
 import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.state.CheckpointKey.ChunkKey;
 import io.reprise.broker.engine.state.CheckpointKey.NoteKey;

@@ -2,6 +2,7 @@ package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.MessageSlot;
+import io.reprise.broker.engine.state.index.EntryIndex;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.store.LogEntry;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.state;
 
+import io.reprise.broker.engine.collection.LaneVisitor;
 import io.reprise.broker.engine.state.BacklogRoles.Role;
 import io.reprise.broker.engine.state.CheckpointKey.DroppedBacklogKey;
 import java.util.ArrayList;

@@ -10,6 +10,7 @@ import io.reprise.broker.engine.state.CheckpointKey.DroppedBacklogKey;
 import io.reprise.broker.engine.state.CheckpointKey.NoteKey;
 import io.reprise.broker.engine.state.CheckpointKey.PublisherKey;
 import io.reprise.broker.engine.state.CheckpointKey.TotalKey;
+import io.reprise.broker.engine.state.index.EntryUsage;
 import io.reprise.broker.engine.store.CheckpointBatch;
 import io.reprise.broker.engine.store.CheckpointBatch.DroppedBacklog;
 import io.reprise.broker.model.management.TransactionView;
@@ -122,7 +123,7 @@ public record CheckpointCopier(String vpn, VpnState state) {
     }
 
     /**
-     * See {@link EntryIndex#recordMeasurement}. Only the first measurement is checkpointed, because recovery detects
+     * See {@code EntryIndex.recordMeasurement}. Only the first measurement is checkpointed, because recovery detects
      * when another is due.
      */
     public void entryMeasured(long commitNo, @Nullable EntryUsage usage, long releases) {

@@ -23,10 +23,10 @@ sealed interface CheckpointKey {
 
     record BranchKey(BranchId branch) implements CheckpointKey {}
 
-    /** A full block of the {@link EntryIndex}. */
+    /** A full block of the {@code EntryIndex}. */
     record BlockKey(long firstCommitNo) implements CheckpointKey {}
 
-    /** The summary of a {@link Segment}. */
+    /** The summary of a {@code Segment}. */
     record SegmentKey(long firstCommitNo) implements CheckpointKey {}
 
     /** All rows of a deleted endpoint. */

@@ -2,6 +2,8 @@ package io.reprise.broker.engine.state;
 
 import io.reprise.broker.engine.state.CheckpointKey.BlockKey;
 import io.reprise.broker.engine.state.CheckpointKey.SegmentKey;
+import io.reprise.broker.engine.state.index.EntryIndex;
+import io.reprise.broker.engine.state.index.IndexRows;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.state;
 
+import io.reprise.broker.engine.collection.IdRanges;
 import io.reprise.broker.engine.collection.PackedMap;
 import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.Effect;
@@ -7,6 +8,11 @@ import io.reprise.broker.engine.log.Effect.BranchPrepared;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
+import io.reprise.broker.engine.state.index.EntryFlags;
+import io.reprise.broker.engine.state.index.EntryIndex;
+import io.reprise.broker.engine.state.index.EntryUsage;
+import io.reprise.broker.engine.state.index.LogTotals;
+import io.reprise.broker.engine.state.index.LoggedPart;
 import java.util.List;
 import java.util.Set;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;

@@ -4,6 +4,7 @@ import io.reprise.broker.engine.log.Effect.Trimmed;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.HeuristicCodec;
+import io.reprise.broker.engine.state.index.IndexLoader;
 import io.reprise.broker.engine.store.CheckpointHeader;
 import io.reprise.broker.engine.store.VpnStore;
 import io.reprise.broker.model.error.BrokerException;

@@ -3,7 +3,7 @@ package io.reprise.broker.engine.maintenance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.reprise.broker.engine.state.StorageUsage;
+import io.reprise.broker.engine.state.index.StorageUsage;
 import io.reprise.broker.engine.store.DiskBound;
 import io.reprise.broker.engine.vpn.TestVpn;
 

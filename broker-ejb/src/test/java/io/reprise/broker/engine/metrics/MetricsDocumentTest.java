@@ -9,7 +9,7 @@ import io.reprise.broker.engine.deliver.statistics.DispatchMetrics;
 import io.reprise.broker.engine.room.BacklogMemory;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointSummary;
-import io.reprise.broker.engine.state.StorageUsage;
+import io.reprise.broker.engine.state.index.StorageUsage;
 import io.reprise.broker.model.build.BuildInfo;
 import io.reprise.broker.model.documentation.CheckedInDocument;
 import io.reprise.broker.model.documentation.MarkdownTable;

@@ -13,6 +13,7 @@ import io.reprise.broker.engine.log.Effect.EndpointDeleted;
 import io.reprise.broker.engine.log.Effect.Horizon;
 import io.reprise.broker.engine.log.Effect.PreparedWork;
 import io.reprise.broker.engine.log.Placement;
+import io.reprise.broker.engine.state.index.IndexInternals;
 import io.reprise.broker.engine.store.CheckpointBatch;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.publish.BranchId;
@@ -86,13 +87,14 @@ class CheckpointCopierTest {
 
     @Test
     void recoveryStartsAtTheFirstEntryUntilAnIndexBlockIsWritten() {
-        fixture.commitEmpty(IndexBlock.ENTRIES - 3);
+        fixture.commitEmpty(IndexInternals.ENTRIES_PER_BLOCK - 3);
 
         assertThat(fixture.checkpointCopier().copy().checkpoint().tailFrom()).isEqualTo(1);
         fixture.checkpointCopier().batchWritten();
 
         fixture.commitEmpty(1);
-        assertThat(fixture.checkpointCopier().copy().checkpoint().tailFrom()).isEqualTo(IndexBlock.ENTRIES);
+        assertThat(fixture.checkpointCopier().copy().checkpoint().tailFrom())
+                .isEqualTo(IndexInternals.ENTRIES_PER_BLOCK);
     }
 
     @Test
@@ -100,7 +102,7 @@ class CheckpointCopierTest {
         for (long queue = 1; queue <= 5; queue++) {
             fixture.commit(new EndpointCreated(queue));
         }
-        fixture.commitEmpty(2 * IndexBlock.ENTRIES);
+        fixture.commitEmpty(2 * IndexInternals.ENTRIES_PER_BLOCK);
 
         CheckpointBatch first = fixture.checkpointCopier().copy(4);
 
@@ -114,7 +116,7 @@ class CheckpointCopierTest {
     void rowsOfAFailedBatchAreCopiedAgain() {
         fixture.commit(new EndpointCreated(QUEUE));
         fixture.publish(QUEUE, 1);
-        fixture.commitEmpty(IndexBlock.ENTRIES);
+        fixture.commitEmpty(IndexInternals.ENTRIES_PER_BLOCK);
         fixture.checkpointCopier().copy();
         fixture.publish(QUEUE, 1);
 
@@ -131,7 +133,7 @@ class CheckpointCopierTest {
     @Test
     void batchStaysWithinTheRowLimit() {
         fixture.commit(new EndpointCreated(QUEUE));
-        fixture.commitEmpty(300 * IndexBlock.ENTRIES);
+        fixture.commitEmpty(300 * IndexInternals.ENTRIES_PER_BLOCK);
         fixture.checkpoint();
         fixture.reclaim();
         for (long queue = 2; queue < 500; queue++) {
@@ -142,7 +144,7 @@ class CheckpointCopierTest {
 
         assertThat(batch.upserts().size() + batch.deletes().size()).isEqualTo(CheckpointCopier.MAX_ROWS);
         assertThat(batch.checkpoint().tailFrom())
-                .isGreaterThan(299 * IndexBlock.ENTRIES)
+                .isGreaterThan(299 * IndexInternals.ENTRIES_PER_BLOCK)
                 .isLessThanOrEqualTo(fixture.state().lastCommitNo());
     }
 

@@ -6,6 +6,9 @@ import io.reprise.broker.engine.log.CommitBlock;
 import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.state.EntryGenerator.Profile;
+import io.reprise.broker.engine.state.index.EntryUsage;
+import io.reprise.broker.engine.state.index.IndexInternals;
+import io.reprise.broker.engine.state.index.IndexPaging;
 import io.reprise.broker.engine.store.AppendResult;
 import io.reprise.broker.engine.store.CheckpointBatch;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
@@ -71,7 +74,7 @@ final class CrashSimulation {
     }
 
     private void run(int steps, boolean paging) {
-        state.entries().cache.readFrom(store);
+        IndexInternals.readSegmentsFrom(state.entries(), store);
         try {
             applyOpening();
             for (int step = 0; step < steps; step++) {

@@ -2,6 +2,10 @@ package io.reprise.broker.engine.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.state.index.EntryIndex;
+import io.reprise.broker.engine.state.index.EntryUsage;
+import io.reprise.broker.engine.state.index.IndexInternals;
+import io.reprise.broker.engine.state.index.IndexPaging;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -12,7 +16,7 @@ class IndexPagingTest {
 
     @Test
     void cacheEvictsTheLeastRecentlyUsedSegment() {
-        int segments = SegmentCache.MAX_SEGMENTS + 1;
+        int segments = IndexInternals.MAX_CACHED_SEGMENTS + 1;
         EntryIndex index = pageOut(segments);
 
         IntStream.range(0, segments - 1).forEach(segment -> index.find(messageIn(segment)));
@@ -39,7 +43,7 @@ class IndexPagingTest {
     }
 
     private static long messageIn(int segment) {
-        return (long) segment * IndexBlock.ENTRIES + 100;
+        return (long) segment * IndexInternals.ENTRIES_PER_BLOCK + 100;
     }
 
     private EntryIndex pageOut(int segments) {

@@ -3,9 +3,10 @@ package io.reprise.broker.engine.state;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.engine.state.LoggedIndex.Cut;
-import io.reprise.broker.engine.state.LoggedIndex.LoggedEntry;
 import io.reprise.broker.engine.state.ReferenceVpnState.Logged;
+import io.reprise.broker.engine.state.index.LoggedIndex;
+import io.reprise.broker.engine.state.index.LoggedIndex.Cut;
+import io.reprise.broker.engine.state.index.LoggedIndex.LoggedEntry;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -12,6 +12,7 @@ import io.reprise.broker.engine.log.Effect.BranchPrepared;
 import io.reprise.broker.engine.log.Effect.EndpointCreated;
 import io.reprise.broker.engine.log.Effect.PreparedWork;
 import io.reprise.broker.engine.log.Effect.PublisherAccepted;
+import io.reprise.broker.engine.state.index.IndexInternals;
 import io.reprise.broker.engine.store.CheckpointBatch;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
@@ -82,7 +83,9 @@ class RecoveryTest {
 
         fixture.crash();
 
-        assertThat(entries).map(fixture.state().entries()::references).containsExactly(5, 4, 5);
+        assertThat(entries)
+                .map(entry -> IndexInternals.references(fixture.state().entries(), entry))
+                .containsExactly(5, 4, 5);
         assertThat(entries).map(fixture.state().entries()::releases).containsExactly(1L, 0L, 1L);
     }
 
@@ -92,12 +95,12 @@ class RecoveryTest {
         long logged = fixture.commit(List.of(message(1, true, QUEUE)));
         long unlogged = fixture.commit(List.of(message(2, false, QUEUE)));
         fixture.commit(removed(QUEUE, 1, 2));
-        fixture.commitEmpty(IndexBlock.ENTRIES);
+        fixture.commitEmpty(IndexInternals.ENTRIES_PER_BLOCK);
         fixture.checkpoint();
 
         fixture.crash();
 
-        assertThat(fixture.state().entries().references(logged)).isEqualTo(1);
+        assertThat(IndexInternals.references(fixture.state().entries(), logged)).isEqualTo(1);
         assertThat(fixture.state().entries().unreferenced(Long.MAX_VALUE, Integer.MAX_VALUE))
                 .contains(unlogged)
                 .doesNotContain(logged);
@@ -109,7 +112,7 @@ class RecoveryTest {
         fixture.commit(new EndpointCreated(QUEUE));
         fixture.commitEmpty(1_100);
         long commitNo = fixture.publish(QUEUE, 1);
-        fixture.commitEmpty(IndexBlock.ENTRIES);
+        fixture.commitEmpty(IndexInternals.ENTRIES_PER_BLOCK);
         fixture.checkpoint();
 
         for (int restart = 0; restart < 10; restart++) {
@@ -122,14 +125,14 @@ class RecoveryTest {
     void recoveryDoesNotNeedDeletedEntries() {
         fixture.commit(new EndpointCreated(QUEUE));
         fixture.publish(QUEUE, 10);
-        fixture.commitEmpty(2 * IndexBlock.ENTRIES);
+        fixture.commitEmpty(2 * IndexInternals.ENTRIES_PER_BLOCK);
         fixture.checkpoint();
         List<Long> deleted = fixture.reclaim();
         fixture.checkpoint();
 
         fixture.crash();
 
-        assertThat(deleted).hasSizeGreaterThan(IndexBlock.ENTRIES).doesNotContain(1L, 3L);
+        assertThat(deleted).hasSizeGreaterThan(IndexInternals.ENTRIES_PER_BLOCK).doesNotContain(1L, 3L);
         assertThat(endpoint().messages()).isEqualTo(10);
         assertThat(fixture.store().log()).extracting(LogEntry::commitNo).contains(1L, 3L);
         assertThat(fixture.store().checkpointRows(EntryBlock.class))

@@ -8,6 +8,9 @@ import io.reprise.broker.engine.log.Lanes;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.state.PublisherWindow.SequenceStatus;
+import io.reprise.broker.engine.state.index.EntryIndex;
+import io.reprise.broker.engine.state.index.IndexInternals;
+import io.reprise.broker.engine.state.index.LogTotals;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.replay.ReplayState;
 import java.util.BitSet;
@@ -313,8 +316,8 @@ final class StateAssertions {
         checkRoots(index);
         Map<Long, Integer> references = expected.references();
         expected.entries.forEach((commitNo, entry) -> {
-            if (index.references(commitNo) != references.getOrDefault(commitNo, 0)) {
-                throw new AssertionError("entry " + commitNo + " has " + index.references(commitNo)
+            if (IndexInternals.references(index, commitNo) != references.getOrDefault(commitNo, 0)) {
+                throw new AssertionError("entry " + commitNo + " has " + IndexInternals.references(index, commitNo)
                         + " references, counted " + references.getOrDefault(commitNo, 0));
             }
         });

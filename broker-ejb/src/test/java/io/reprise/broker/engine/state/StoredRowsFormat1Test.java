@@ -3,6 +3,11 @@ package io.reprise.broker.engine.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.state.index.EntryIndex;
+import io.reprise.broker.engine.state.index.IndexInternals;
+import io.reprise.broker.engine.state.index.LogTotals;
+import io.reprise.broker.engine.state.index.LoggedIndex;
+import io.reprise.broker.engine.state.index.StorageUsage;
 import io.reprise.broker.model.message.MalformedWireException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -96,7 +101,7 @@ class StoredRowsFormat1Test {
     @Test
     void readsABlockOfTheEntryIndex() {
         EntryIndex index = new EntryIndex();
-        index.load(IndexBlockCodec.decode(512, HEX.parseHex(BLOCK)));
+        IndexInternals.loadBlock(index, 512, HEX.parseHex(BLOCK));
 
         assertThat(index.find(10)).isEqualTo(new EntryIndex.Location(513, 300));
         assertThat(index.find(12)).isEqualTo(new EntryIndex.Location(513, 300));
@@ -113,7 +118,7 @@ class StoredRowsFormat1Test {
     @Test
     void readsAPartlyFilledBlockWithUsage() {
         EntryIndex index = new EntryIndex();
-        index.load(IndexBlockCodec.decode(512, HEX.parseHex(OPEN_BLOCK)));
+        IndexInternals.loadBlock(index, 512, HEX.parseHex(OPEN_BLOCK));
         index.beginRecount(new LogTotals());
         index.endRecount();
 
@@ -128,7 +133,7 @@ class StoredRowsFormat1Test {
     @Test
     void readsABlockWithLoggedEntries() {
         EntryIndex index = new EntryIndex();
-        index.load(IndexBlockCodec.decode(512, HEX.parseHex(LOGGED_BLOCK)));
+        IndexInternals.loadBlock(index, 512, HEX.parseHex(LOGGED_BLOCK));
         index.beginRecount(new LogTotals());
 
         assertThat(index.logged().entries(0, Long.MAX_VALUE, 10))
@@ -140,7 +145,7 @@ class StoredRowsFormat1Test {
         assertThat(index.logged().newestTimeMillis()).isEqualTo(1_127);
 
         EntryIndex upgraded = new EntryIndex();
-        upgraded.load(IndexBlockCodec.decode(512, index.serialize(512)));
+        IndexInternals.loadBlock(upgraded, 512, index.serialize(512));
         upgraded.beginRecount(new LogTotals());
         assertThat(upgraded.logged().entries(0, Long.MAX_VALUE, 10))
                 .isEqualTo(index.logged().entries(0, Long.MAX_VALUE, 10));
@@ -151,7 +156,7 @@ class StoredRowsFormat1Test {
     void rejectsAFormat1BlockWithLoggedEntries() {
         byte[] block = HEX.parseHex("01" + "09010101" + "00000000".repeat(511));
 
-        assertThatThrownBy(() -> IndexBlockCodec.decode(512, block))
+        assertThatThrownBy(() -> IndexInternals.decodeBlock(512, block))
                 .isInstanceOf(MalformedWireException.class)
                 .hasMessageContaining("has no replay log information");
     }
@@ -164,7 +169,7 @@ class StoredRowsFormat1Test {
                 byte[] part = Arrays.copyOf(bytes, length);
                 assertThatThrownBy(() -> {
                             Chunk.load(1, 1, 0, 4, 4, part);
-                            IndexBlockCodec.decode(0, part);
+                            IndexInternals.decodeBlock(0, part);
                         })
                         .isInstanceOf(MalformedWireException.class);
             }

@@ -5,6 +5,8 @@ import static io.reprise.broker.engine.fixture.ScalingBroker.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.log.Effect;
+import io.reprise.broker.engine.state.index.IndexInternals;
+import io.reprise.broker.engine.state.index.LogTotals;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -42,7 +44,7 @@ class SurvivorScalingTest {
                 trimAndReclaim(vpn);
             }
         }
-        vpn.commitEmpty(2 * IndexBlock.ENTRIES);
+        vpn.commitEmpty(2 * IndexInternals.ENTRIES_PER_BLOCK);
         trimAndReclaim(vpn);
 
         String label = survivors + " survivors, " + (logged ? "logged" : "not logged");

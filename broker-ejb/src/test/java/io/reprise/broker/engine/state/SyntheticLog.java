@@ -7,6 +7,10 @@ import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.log.TestSlots;
+import io.reprise.broker.engine.state.index.EntryUsage;
+import io.reprise.broker.engine.state.index.IndexInternals;
+import io.reprise.broker.engine.state.index.IndexPaging;
+import io.reprise.broker.engine.state.index.LoggedPart;
 import io.reprise.broker.engine.store.CheckpointBatch;
 import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
@@ -97,7 +101,7 @@ public final class SyntheticLog {
                                 1,
                                 body.length,
                                 1,
-                                IndexBlock.LOGGED,
+                                IndexInternals.LOGGED,
                                 new LoggedPart(1, MESSAGE_BYTES, timeMillis, msgId));
                 state.entries().setEstimate(commitNo, usage, 0);
             }

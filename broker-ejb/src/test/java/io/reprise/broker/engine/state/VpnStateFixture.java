@@ -10,6 +10,7 @@ import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Placement;
 import io.reprise.broker.engine.log.TestSlots;
+import io.reprise.broker.engine.state.index.LoggedPart;
 import io.reprise.broker.engine.store.InMemoryVpnStore;
 import io.reprise.broker.model.store.LogEntry;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.maintenance.Storage;
 import io.reprise.broker.engine.owner.OwnerDirectory;
-import io.reprise.broker.engine.state.StorageUsage;
+import io.reprise.broker.engine.state.index.StorageUsage;
 import io.reprise.broker.model.management.AlarmCode;
 import io.reprise.broker.model.spi.management.Alarms;
 import java.time.Duration;

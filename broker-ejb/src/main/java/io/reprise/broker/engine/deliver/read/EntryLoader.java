@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.deliver.read;
 
-import io.reprise.broker.engine.state.EntryIndex;
-import io.reprise.broker.engine.state.SizedReads;
+import io.reprise.broker.engine.state.index.EntryIndex;
+import io.reprise.broker.engine.state.index.SizedReads;
 import io.reprise.broker.model.store.LogEntry;
 import io.reprise.broker.model.work.Uninterruptibly;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.deliver.read;
 
-import io.reprise.broker.engine.state.EntryIndex;
+import io.reprise.broker.engine.state.index.EntryIndex;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package io.reprise.broker.engine.replay.feed;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Redo;
 import io.reprise.broker.engine.state.EndpointReplay;
-import io.reprise.broker.engine.state.LoggedIndex.LoggedEntry;
+import io.reprise.broker.engine.state.index.LoggedIndex.LoggedEntry;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -13,7 +13,7 @@ import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.Redo;
 import io.reprise.broker.engine.state.EndpointReplay;
 import io.reprise.broker.engine.state.EndpointState;
-import io.reprise.broker.engine.state.LoggedIndex.LoggedEntry;
+import io.reprise.broker.engine.state.index.LoggedIndex.LoggedEntry;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.replay.ReplayFailure;

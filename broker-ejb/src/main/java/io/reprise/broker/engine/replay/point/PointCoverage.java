@@ -8,7 +8,7 @@ import io.reprise.broker.engine.maintenance.BackgroundTask;
 import io.reprise.broker.engine.replay.feed.AckReader;
 import io.reprise.broker.engine.replay.feed.LogReader;
 import io.reprise.broker.engine.state.AckBlockCodec;
-import io.reprise.broker.engine.state.LoggedIndex;
+import io.reprise.broker.engine.state.index.LoggedIndex;
 import io.reprise.broker.model.error.ErrorText;
 import io.reprise.broker.model.replay.RestorePoint;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.reprise.broker.engine.deliver.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-import io.reprise.broker.engine.state.IdRanges;
+import io.reprise.broker.engine.collection.IdRanges;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;

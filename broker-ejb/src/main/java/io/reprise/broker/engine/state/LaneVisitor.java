@@ -1,6 +1,0 @@
-package io.reprise.broker.engine.state;
-
-@FunctionalInterface
-public interface LaneVisitor {
-    void visit(int lane, long msgId);
-}

@@ -1,9 +1,0 @@
-package io.reprise.broker.engine.state;
-
-/**
- * The size of a VPN's log entries (one row per commit) and separately stored bodies.
- *
- * @param neededBytes the size that compaction would leave, as of each entry's last measurement
- * @param appendedBytes the running total of new entries since this server took the VPN over
- */
-public record StorageUsage(long storedBytes, long neededBytes, long appendedBytes) {}
