@@ -51,6 +51,12 @@ class ArchitectureTest {
         }
     }
 
+    private static final String[] DELIVERY_PARTS = {
+        "io.reprise.broker.engine.deliver.outage",
+        "io.reprise.broker.engine.deliver.redo",
+        "io.reprise.broker.engine.deliver.remote"
+    };
+
     private static final String[] CORE = {
         "io.reprise.broker.engine.log..",
         "io.reprise.broker.engine.state..",
@@ -265,6 +271,30 @@ class ArchitectureTest {
             .that(describe("deliver messages", slice -> slice.getNamePart(1).startsWith("deliver")))
             .should()
             .beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule theDeliveryCoreDoesNotKnowItsParts = noClasses()
+            .that()
+            .resideInAPackage("io.reprise.broker.engine.deliver..")
+            .and()
+            .resideOutsideOfPackages(DELIVERY_PARTS)
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(DELIVERY_PARTS);
+
+    @ArchTest
+    static final ArchRule theDeliveryPartsDoNotKnowEachOther = slices().matching(
+                    "io.reprise.broker.engine.deliver.(outage|redo|remote)..")
+            .should()
+            .notDependOnEachOther();
+
+    @ArchTest
+    static final ArchRule theIndexDoesNotKnowTheRestOfTheState = noClasses()
+            .that()
+            .resideInAPackage("io.reprise.broker.engine.state.index")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.reprise.broker.engine.state");
 
     @ArchTest
     static final ArchRule theReplayPackagesHaveNoCycles = slices().matching("io.reprise.broker.engine.(**)")
