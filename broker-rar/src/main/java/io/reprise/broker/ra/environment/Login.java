@@ -1,8 +1,8 @@
 package io.reprise.broker.ra.environment;
 
-import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.access.Credentials;
+import io.reprise.broker.model.spi.access.Grant;
 
 /** A client's credentials. An empty user name stands for the client username {@code default}. */
 public record Login(String username, String password) {
@@ -10,7 +10,7 @@ public record Login(String username, String password) {
     public static final Login NONE = new Login("", "");
 
     /** Throws {@code UNAUTHORIZED} for a wrong password, and {@code VPN_STARTING} if it cannot be checked yet. */
-    public ClientIdentity authenticate(BrokerSpi broker, String vpnName) {
+    public Grant authenticate(BrokerSpi broker, String vpnName) {
         return broker.shared(Credentials.class, Credentials::new).login(username, password, vpnName);
     }
 

@@ -4,6 +4,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.VpnEndListeners;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.access.LoginWatch;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.jms.message.MessageIds;
 import io.reprise.broker.ra.jms.session.AcknowledgeMode;
@@ -149,6 +150,25 @@ public sealed class RepriseConnection extends JmsConnection permits RepriseXaCon
         if (info.isExplicitClientID()) {
             reserve(info.getClientId());
         }
+    }
+
+    /**
+     * Ends this connection when its login is withdrawn. The broker references it only weakly.
+     *
+     * @param beforeFailure runs before the exception listener is notified
+     */
+    public void failWhenWithdrawn(LoginWatch login, Runnable beforeFailure) {
+        provider.resources().add(login.start(fail(new WeakReference<>(this), beforeFailure)));
+    }
+
+    private static Consumer<BrokerException> fail(WeakReference<RepriseConnection> reference, Runnable beforeFailure) {
+        return cause -> {
+            beforeFailure.run();
+            RepriseConnection connection = reference.get();
+            if (connection != null) {
+                connection.onConnectionFailure(ImmediateProvider.failure(JmsErrors.of(cause)));
+            }
+        };
     }
 
     private static Consumer<BrokerException> reportTo(WeakReference<RepriseConnection> reference) {

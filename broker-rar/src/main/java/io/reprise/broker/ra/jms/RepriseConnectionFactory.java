@@ -1,8 +1,8 @@
 package io.reprise.broker.ra.jms;
 
-import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.access.Grant;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.environment.Login;
 import io.reprise.broker.ra.jms.session.AcknowledgeMode;
@@ -104,11 +104,16 @@ public final class RepriseConnectionFactory extends FactoryOverloads {
             throws JMSException {
         try {
             BrokerSpi current = broker.get();
-            ClientIdentity client = new Login(userName == null ? "" : userName, password == null ? "" : password)
+            Grant grant = new Login(userName == null ? "" : userName, password == null ? "" : password)
                     .authenticate(current, vpnName);
             C connection = RepriseConnection.open(
-                    current, Caller.client(vpnName, client), settings, executor, constructorFactory.apply(current));
+                    current,
+                    Caller.client(vpnName, grant.identity()),
+                    settings,
+                    executor,
+                    constructorFactory.apply(current));
             register(connection, current);
+            connection.failWhenWithdrawn(grant.watch(), () -> {});
             return connection;
         } catch (BrokerException e) {
             throw JmsErrors.of(e);

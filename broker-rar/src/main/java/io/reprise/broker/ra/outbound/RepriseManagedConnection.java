@@ -101,6 +101,7 @@ sealed class RepriseManagedConnection implements ManagedConnection permits Unpoo
             disconnectAtCleanup = false;
             disconnect();
         }
+        users.removeWithdrawn().forEach(user -> Quietly.close(user::close));
         users.removeAllBut(MAX_IDLE_USERS).forEach(user -> Quietly.close(user::close));
         try {
             for (UserConnection user : users.all()) {

@@ -25,7 +25,7 @@ final class UserConnections {
 
     synchronized @Nullable UserConnection find(Login login) {
         for (int i = 0; i < connections.size(); i++) {
-            if (connections.get(i).login().equals(login)) {
+            if (connections.get(i).login().equals(login) && !connections.get(i).isWithdrawn()) {
                 UserConnection found = connections.remove(i);
                 connections.add(found);
                 return found;
@@ -46,6 +46,15 @@ final class UserConnections {
         List<UserConnection> oldest = connections.subList(0, Math.max(0, connections.size() - kept));
         List<UserConnection> removed = List.copyOf(oldest);
         oldest.clear();
+        removed.forEach(connection -> participant.remove(connection.client().branch()));
+        return removed;
+    }
+
+    /** Removes and returns the connections whose login was withdrawn. Their branch must have ended. */
+    synchronized List<UserConnection> removeWithdrawn() {
+        List<UserConnection> removed =
+                connections.stream().filter(UserConnection::isWithdrawn).toList();
+        connections.removeAll(removed);
         removed.forEach(connection -> participant.remove(connection.client().branch()));
         return removed;
     }

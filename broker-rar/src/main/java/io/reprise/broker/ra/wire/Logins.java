@@ -6,8 +6,8 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.access.Credentials;
+import io.reprise.broker.model.spi.access.Grant;
 import io.reprise.broker.model.spi.access.RemoteClients;
-import io.reprise.broker.model.spi.access.TokenCheck.Grant;
 import io.reprise.broker.model.spi.wire.CloseReason;
 import io.reprise.broker.model.vpn.Broker;
 import java.time.Instant;
@@ -61,7 +61,7 @@ final class Logins {
                 address);
         ClientIdentity identity = grant.identity();
 
-        return new WireClient(vpnName, identity, admit(vpnName, identity), grant.expiry());
+        return new WireClient(vpnName, identity, admit(vpnName, identity), grant.expiry(), grant.watch());
     }
 
     /** Tokens are not throttled: they lock nobody out, and retries with an expired one must not block its successor. */
@@ -72,9 +72,9 @@ final class Logins {
         if (token.isEmpty() && user.isEmpty()) {
             return Grant.unlimited(anonymous(address));
         }
-        Grant grant = token.orElseGet(() -> Grant.unlimited(
-                throttle.check(user, password, address, () -> credentials.login(user, password, vpnName, otherRoles))));
-        return new Grant(RemoteClients.authenticated(grant.identity(), address), grant.expiry());
+        Grant grant = token.orElseGet(() ->
+                throttle.check(user, password, address, () -> credentials.login(user, password, vpnName, otherRoles)));
+        return new Grant(RemoteClients.authenticated(grant.identity(), address), grant.expiry(), grant.watch());
     }
 
     private ClientIdentity anonymous(String address) {

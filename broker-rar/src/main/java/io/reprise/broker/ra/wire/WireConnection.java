@@ -180,6 +180,9 @@ public final class WireConnection {
                 () -> context.logins().login(user == null ? "" : user, password, otherRoles, address),
                 admitted -> afterLogin(() -> {
                     client = admitted;
+                    Runnable stopWatching = admitted.login()
+                            .start(cause -> disconnect(CloseReason.LOGIN_REFUSED, String.valueOf(cause.getMessage())));
+                    var unused = finished.thenRun(stopWatching);
                     watch.restartHandshake();
                     onSuccess.accept(admitted);
                 }),

@@ -14,7 +14,8 @@ import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeValues;
 import io.reprise.broker.model.spi.access.Credentials;
-import io.reprise.broker.model.spi.access.TokenCheck;
+import io.reprise.broker.model.spi.access.Grant;
+import io.reprise.broker.model.spi.access.LoginWatch;
 import io.reprise.broker.model.spi.management.Alarms;
 import io.reprise.broker.model.spi.wire.CloseReason;
 import io.reprise.broker.model.spi.wire.Protocol;
@@ -94,7 +95,7 @@ final class ListenerAccessTest extends AmqpFixture {
         broker.broker()
                 .shared(Credentials.class, Credentials::new)
                 .setTokenCheck((password, vpn) -> Optional.of(
-                                new TokenCheck.Grant(ClientIdentity.inServer("till"), Instant.EPOCH))
+                                new Grant(ClientIdentity.inServer("till"), Instant.EPOCH, LoginWatch.NONE))
                         .filter(grant -> password.equals(token)));
 
         assertThat(socket().login("token", token)).isEqualTo(SaslCode.OK);

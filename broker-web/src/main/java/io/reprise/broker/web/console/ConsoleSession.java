@@ -1,6 +1,5 @@
 package io.reprise.broker.web.console;
 
-import io.reprise.broker.web.security.RequestRoles;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpSession;
@@ -9,16 +8,15 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** A console login, stored in the HTTP session beside the identity that the server caches there. */
-record ConsoleSession(String username, List<String> roles, String csrfToken, Instant expiry) implements Serializable {
+record ConsoleSession(String username, String csrfToken, Instant expiry) implements Serializable {
     static final String TOKEN_HEADER = "X-CSRF-Token";
 
-    /** An open console keeps its session from timing out, so without this limit a removed user or role would stay valid indefinitely. */
+    /** An open console keeps its session from timing out, so without this limit a single sign-on would stay valid indefinitely. */
     private static final Duration LIFETIME = Duration.ofHours(8);
 
     private static final String ATTRIBUTE = ConsoleSession.class.getName();
@@ -34,10 +32,9 @@ record ConsoleSession(String username, List<String> roles, String csrfToken, Ins
 
     /** Starts a session for the user who has just logged in on this request. */
     static void begin(HttpServletRequest request, Instant now) {
-        List<String> roles = RequestRoles.all();
         String token = UUID.randomUUID().toString();
         request.getSession()
-                .setAttribute(ATTRIBUTE, new ConsoleSession(request.getRemoteUser(), roles, token, now.plus(LIFETIME)));
+                .setAttribute(ATTRIBUTE, new ConsoleSession(request.getRemoteUser(), token, now.plus(LIFETIME)));
     }
 
     static void end(HttpServletRequest request) throws ServletException {

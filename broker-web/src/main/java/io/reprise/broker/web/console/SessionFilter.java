@@ -3,6 +3,9 @@ package io.reprise.broker.web.console;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.web.error.ServletErrors;
+import io.reprise.broker.web.security.LoginService;
+import io.reprise.broker.web.security.SessionLogin;
+import io.reprise.broker.web.security.User;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -11,10 +14,11 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * Enforces the lifetime and the CSRF token of console sessions. Requests without a session pass unchanged. The filter
+ * Enforces the lifetime, the current roles and the CSRF token of console sessions. Requests without a session pass unchanged. The filter
  * also runs for error pages, where it keeps the browser from showing its own password dialog in the console.
  */
 public final class SessionFilter extends HttpFilter {
@@ -53,7 +57,7 @@ public final class SessionFilter extends HttpFilter {
         if (session == null) {
             return;
         }
-        if (clock.instant().isAfter(session.expiry())) {
+        if (clock.instant().isAfter(session.expiry()) || !followUser(request)) {
             ConsoleSession.end(request);
             if (!request.getServletPath().startsWith("/console")) {
                 throw new BrokerException(ErrorCode.UNAUTHORIZED, "The session has expired. Sign in again.");
@@ -64,6 +68,19 @@ public final class SessionFilter extends HttpFilter {
                     "The header " + ConsoleSession.TOKEN_HEADER
                             + " does not match the console session. Reload the console.");
         }
+    }
+
+    /** Gives the request its user's current roles. Returns false if the user is gone. */
+    private static boolean followUser(HttpServletRequest request) {
+        SessionLogin login = SessionLogin.of(request).orElse(null);
+        if (login == null) {
+            return true;
+        }
+        Optional<User> current = login.user();
+        if (!LoginService.TOKEN.equals(request.getAuthType())) {
+            current.ifPresent(user -> user.attachToRequest(HttpServletRequest.FORM_AUTH));
+        }
+        return current.isPresent();
     }
 
     private static boolean needsToken(HttpServletRequest request) {

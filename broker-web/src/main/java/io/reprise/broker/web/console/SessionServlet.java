@@ -6,6 +6,7 @@ import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.web.json.JsonText;
 import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.LoginService;
+import io.reprise.broker.web.security.RequestRoles;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
@@ -41,7 +42,7 @@ public final class SessionServlet extends HttpServlet {
     private Map<String, Object> describe(HttpServletRequest request) {
         Map<String, Object> body = new HashMap<>(ConsoleSession.of(request)
                 .map(session -> Map.<String, Object>of(
-                        "username", session.username(), "roles", session.roles(), "csrfToken", session.csrfToken()))
+                        "username", session.username(), "roles", RequestRoles.all(), "csrfToken", session.csrfToken()))
                 .orElse(Map.of()));
         if (logins().offersSingleSignOn()) {
             body.put("singleSignOn", true);

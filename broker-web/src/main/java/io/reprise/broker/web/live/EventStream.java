@@ -2,6 +2,7 @@ package io.reprise.broker.web.live;
 
 import io.reprise.broker.model.live.LiveSubjects;
 import io.reprise.broker.model.logging.SafeLogger;
+import io.reprise.broker.model.spi.access.LoginWatch;
 import io.reprise.broker.model.work.SerialWork;
 import io.reprise.broker.web.undertow.ClientConnection;
 import jakarta.servlet.AsyncContext;
@@ -38,9 +39,9 @@ final class EventStream implements LiveConnection, WriteListener {
     }
 
     /** Writes nothing before {@link #start}. A rejection, such as TOO_MANY_CONNECTIONS, changes nothing. */
-    void subscribe(LiveSubjects live, FrameSource.Request request, String clientName) {
+    void subscribe(LiveSubjects live, FrameSource.Request request, String clientName, LoginWatch login) {
         try {
-            connections.add(this);
+            connections.add(this, login);
             attachSubscription(request.open(live, clientName, work::signal));
         } catch (RuntimeException refused) {
             connections.remove(this);

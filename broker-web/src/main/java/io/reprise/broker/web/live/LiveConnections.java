@@ -2,24 +2,29 @@ package io.reprise.broker.web.live;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.spi.access.LoginWatch;
 import io.reprise.broker.web.settings.WebSettings;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Optional;
 
 /** Tracks all event streams and WebSockets of topic subscribers, and limits their number. Thread-safe. */
 final class LiveConnections {
     private final int limit;
-    private final Set<LiveConnection> open = new LinkedHashSet<>();
+
+    /** The open connections, each with the action that stops the watch of its login. */
+    private final Map<LiveConnection, Runnable> open = new LinkedHashMap<>();
+
     private boolean stopped;
 
     LiveConnections(int limit) {
         this.limit = limit;
     }
 
-    synchronized void add(LiveConnection connection) {
+    synchronized void add(LiveConnection connection, LoginWatch login) {
         requireRoom();
-        open.add(connection);
+        open.put(connection, login.start(cause -> connection.close(String.valueOf(cause.getMessage()))));
     }
 
     /** Throws TOO_MANY_CONNECTIONS at the limit, and VPN_DOWN if the application is stopping. */
@@ -37,7 +42,7 @@ final class LiveConnections {
     }
 
     synchronized void remove(LiveConnection connection) {
-        open.remove(connection);
+        Optional.ofNullable(open.remove(connection)).ifPresent(Runnable::run);
     }
 
     void sendHeartbeats() {
@@ -52,6 +57,6 @@ final class LiveConnections {
     }
 
     private synchronized List<LiveConnection> copyOfOpen() {
-        return List.copyOf(open);
+        return List.copyOf(open.keySet());
     }
 }

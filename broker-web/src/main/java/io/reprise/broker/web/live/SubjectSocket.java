@@ -51,7 +51,7 @@ final class SubjectSocket extends Endpoint {
                     MemoryBudget.of(source.broker()), user(session).connection());
             SocketConnection newConnection = new SocketConnection(sender, vpn, clock, connections, executor, client);
             connection = newConnection;
-            connections.add(newConnection);
+            connections.add(newConnection, user(session).login());
             frames = new IncomingFrames(newConnection, client, new SocketBackPressure(session));
             session.addMessageHandler(String.class, frames);
         } catch (BrokerException refusal) {

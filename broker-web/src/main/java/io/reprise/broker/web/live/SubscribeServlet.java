@@ -3,6 +3,7 @@ package io.reprise.broker.web.live;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.LiveSubjects;
+import io.reprise.broker.model.spi.access.LoginWatch;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.error.ServletErrors;
@@ -77,11 +78,12 @@ final class SubscribeServlet extends HttpServlet {
 
     private void open(StreamQuery query, HttpServletRequest request, HttpServletResponse response) throws IOException {
         LiveSubjects live = Callers.vpn(source, query.vpn(), request).live();
+        LoginWatch login = Callers.watch(request, query.vpn());
         EventStream stream = new EventStream(
                 connections,
                 executor,
                 new StreamMemory.Client(MemoryBudget.of(source.broker()), ClientConnection.current()));
-        stream.subscribe(live, query.subscription(), request.getRemoteUser() + "@" + request.getRemoteAddr());
+        stream.subscribe(live, query.subscription(), request.getRemoteUser() + "@" + request.getRemoteAddr(), login);
         response.setBufferSize(NO_BUFFER_BYTES);
         setStreamHeaders(response);
         AsyncContext context = request.startAsync();

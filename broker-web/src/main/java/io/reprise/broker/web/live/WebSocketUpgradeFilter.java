@@ -2,6 +2,7 @@ package io.reprise.broker.web.live;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.spi.access.LoginWatch;
 import io.reprise.broker.web.broker.BrokerSource;
 import io.reprise.broker.web.error.ServletErrors;
 import io.reprise.broker.web.security.Callers;
@@ -35,11 +36,13 @@ final class WebSocketUpgradeFilter extends HttpFilter {
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         String vpn = SocketConfigurator.vpn(request.getParameterMap());
+        LoginWatch login;
         try {
             SubscribeServlet.requireClient(request);
             requireKnownParameters(request);
             Callers.vpn(source, vpn, request);
             connections.requireRoom();
+            login = Callers.watch(request, vpn);
         } catch (BrokerException refusal) {
             ServletErrors.writeProblem(response, refusal);
             return;
@@ -55,7 +58,7 @@ final class WebSocketUpgradeFilter extends HttpFilter {
         }
         chain.doFilter(
                 new RequestWithSocketUser(
-                        request, new SocketUser(vpn, Callers.of(request, vpn), ClientConnection.current())),
+                        request, new SocketUser(vpn, Callers.of(request, vpn), login, ClientConnection.current())),
                 response);
     }
 

@@ -2,6 +2,7 @@ package io.reprise.broker.web.receive;
 
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.spi.ClusterSpi;
+import io.reprise.broker.model.spi.access.LoginWatch;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.web.broker.EngineResource;
@@ -51,6 +52,7 @@ public final class ConsumerResource extends EngineResource {
         String client = key.user() + "@" + call.request().getRemoteAddr();
         ClientIdentity user = Callers.admit(broker(), call.request(), call.vpn());
         Caller caller = Caller.client(call.vpn(), user);
+        LoginWatch login = Callers.watch(call.request(), call.vpn());
         HttpConsumer consumer = consumers.open(
                 key,
                 user,
@@ -58,6 +60,7 @@ public final class ConsumerResource extends EngineResource {
                 routing.connect(caller),
                 MemoryBudget.of(broker()),
                 () -> redelivery.bindFlow(caller, options.bindRequest(key.kind(), call.endpoint(), client)));
+        consumers.watch(consumer, login);
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("consumerId", key.id());
         fields.put("active", consumer.isActive());

@@ -6,6 +6,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.settings.Attribute;
+import io.reprise.broker.model.spi.access.LoginWatch;
 import io.reprise.broker.model.spi.access.SimilarNames;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.DeliverySettler;
@@ -14,9 +15,11 @@ import io.reprise.broker.web.settings.WebSettings;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Predicate;
@@ -32,6 +35,7 @@ final class HttpConsumers {
     private final InstantSource clock;
     private final SecureRandom random = new SecureRandom();
     private final Map<String, HttpConsumer> consumersById = new LinkedHashMap<>();
+    private final Map<String, Runnable> loginWatchesById = new HashMap<>();
     private boolean stopped;
 
     HttpConsumers(WebSettings limits, Executor executor, InstantSource clock) {
@@ -90,6 +94,17 @@ final class HttpConsumers {
         consumersById.put(key.id(), consumer);
     }
 
+    /** Deletes an open consumer when its login is withdrawn. */
+    synchronized void watch(HttpConsumer consumer, LoginWatch login) {
+        String id = consumer.key().id();
+        if (consumersById.containsKey(id)) {
+            loginWatchesById.put(id, login.start(cause -> {
+                executor.execute(() -> consumer.end(cause));
+                remove(consumer);
+            }));
+        }
+    }
+
     private synchronized void checkLimits(ConsumerKey key, ClientIdentity user) {
         if (stopped) {
             throw new BrokerException(ErrorCode.VPN_DOWN, "the broker is stopping");
@@ -142,6 +157,7 @@ final class HttpConsumers {
 
     private synchronized void remove(HttpConsumer consumer) {
         consumersById.remove(consumer.key().id());
+        Optional.ofNullable(loginWatchesById.remove(consumer.key().id())).ifPresent(Runnable::run);
     }
 
     /** Checks receive deadlines and idle timeouts. Does not block. */

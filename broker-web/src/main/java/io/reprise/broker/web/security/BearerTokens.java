@@ -6,6 +6,8 @@ import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.JWSObject;
 import com.nimbusds.jose.crypto.factories.DefaultJWSVerifierFactory;
 import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.spi.access.Grant;
+import io.reprise.broker.model.spi.access.LoginWatch;
 import io.reprise.broker.model.spi.access.TokenCheck;
 import io.reprise.broker.model.spi.management.AdviceCode;
 import io.reprise.broker.model.spi.management.Checklist;
@@ -64,7 +66,7 @@ final class BearerTokens implements TokenCheck {
                 throw refused("the claim " + settings.get(LoginSettings.ROLES_CLAIM) + " does not give '" + user.name()
                         + "' the role " + Roles.CLIENT);
             }
-            return new Grant(user.identity(vpnName), token.expiry());
+            return new Grant(user.identity(vpnName), token.expiry(), LoginWatch.NONE);
         });
     }
 

@@ -4,6 +4,7 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.access.LoginWatch;
 import io.reprise.broker.model.spi.access.RemoteClients;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.web.broker.BrokerSource;
@@ -28,6 +29,11 @@ public final class Callers {
             throw user.notAClient(vpnName);
         }
         return RemoteClients.authenticated(user.identity(vpnName), request.getRemoteAddr());
+    }
+
+    /** Returns the watch for a stream or consumer that the request opens in a VPN. */
+    public static LoginWatch watch(HttpServletRequest request, String vpnName) {
+        return LoginService.of(request.getServletContext()).watch(request, vpnName);
     }
 
     /** As {@link #of}, but also refuses a client that would miss the queues and access rules of the definitions file. */

@@ -2,6 +2,7 @@ package io.reprise.broker.web.security;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.spi.access.LoginWatch;
 import io.undertow.server.HttpServerExchange;
 import io.undertow.servlet.handlers.ServletRequestContext;
 import io.undertow.util.AttachmentKey;
@@ -11,6 +12,7 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.security.Principal;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -160,6 +162,38 @@ public final class LoginService {
             throw unavailable(fault.toString());
         }
         nameUser(request);
+        SecurityDomainCheck check = passwords;
+        if (check != null) {
+            SessionLogin.begin(request, new PasswordLogin(username, password, userOf(request, check)), check.held());
+        }
+    }
+
+    /** Returns the watch for something that this thread's request opens in a VPN, and that outlasts the request. */
+    public LoginWatch watch(HttpServletRequest request, String vpn) {
+        SecurityDomainCheck check = passwords;
+        if (check == null || TOKEN.equals(request.getAuthType())) {
+            return LoginWatch.NONE;
+        }
+        User user = userOf(request, check);
+        PasswordLogin login =
+                SessionLogin.of(request).map(session -> session.as(user)).orElseGet(() -> basicLogin(request, user));
+        return check.held().watch(login, vpn);
+    }
+
+    private static PasswordLogin basicLogin(HttpServletRequest request, User user) {
+        return Collections.list(request.getHeaders(Headers.AUTHORIZATION_STRING)).stream()
+                .map(BasicCredentials::in)
+                .filter(basic -> !basic.username().isEmpty())
+                .findFirst()
+                .map(basic -> new PasswordLogin(basic.username(), basic.password(), user))
+                // The user came from a session that has ended meanwhile.
+                .orElseThrow(() -> new BrokerException(ErrorCode.UNAUTHORIZED, "The session has ended."));
+    }
+
+    private static User userOf(HttpServletRequest request, SecurityDomainCheck check) {
+        return request.getUserPrincipal() instanceof User named
+                ? named
+                : check.users().of(check.currentIdentity());
     }
 
     /** Elytron reports an unavailable realm to a servlet as a wrong password. */
@@ -179,7 +213,7 @@ public final class LoginService {
         SecurityDomainCheck check = passwords;
         Principal principal = request.getUserPrincipal();
         if (check != null && principal != null && !(principal instanceof User)) {
-            SecurityIdentity identity = check.domain().getCurrentSecurityIdentity();
+            SecurityIdentity identity = check.currentIdentity();
             User user = check.users().of(identity);
             if (HttpServletRequest.BASIC_AUTH.equals(request.getAuthType())) {
                 attemptOf(request)

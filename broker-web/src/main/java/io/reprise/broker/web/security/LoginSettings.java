@@ -42,7 +42,7 @@ record LoginSettings(AttributeValues values) {
             new AttributeType.Whole(0, 3_600),
             "s",
             10L,
-            "How long a password that a directory or database accepted is not checked again.");
+            "How long a password that a directory or database accepted is not checked again, and how often the users of open connections and sessions are looked up.");
 
     static final Attribute<String> ISSUER =
             text("issuer", "", "The URL of the OpenID provider. Without it, tokens are not accepted.");

@@ -23,6 +23,7 @@ import org.wildfly.security.auth.server.RealmIdentity;
 import org.wildfly.security.auth.server.RealmUnavailableException;
 import org.wildfly.security.auth.server.SecurityDomain;
 import org.wildfly.security.auth.server.SecurityIdentity;
+import org.wildfly.security.authz.Attributes;
 
 /** Names the users of a security domain. Elytron keeps a name as it was typed, although the realm may accept many spellings. Thread-safe. */
 final class RealmUsers {
@@ -80,7 +81,7 @@ final class RealmUsers {
             if (names.isEmpty()) {
                 examineRealmOfAdministrator(typed);
             }
-            return new User(name, roles, false, List.of());
+            return new User(name, roles, false, List.of(), copyOf(identity.getAttributes()));
         }
         // A client username may be spelled differently even from the name that the realm supplies.
         Probe probe = cachedProbe(typed, names.isEmpty());
@@ -90,7 +91,34 @@ final class RealmUsers {
                 probe.inexact(),
                 probe.entry().names().stream()
                         .filter(other -> !other.equals(name))
-                        .toList());
+                        .toList(),
+                copyOf(identity.getAttributes()));
+    }
+
+    /**
+     * Looks up a user's attributes; empty if there is no such user. Checks no password, and so counts neither for nor against a lock-out.
+     *
+     * @throws RealmUnavailableException also while the user is locked out, which anybody can cause
+     */
+    Optional<Map<String, Set<String>>> attributesOf(String name) throws RealmUnavailableException {
+        RealmIdentity identity = find(name);
+        try {
+            boolean exists = identity.exists();
+            if (RealmIdentities.isLockedOut(identity)) {
+                throw new RealmUnavailableException("The user is locked out");
+            }
+            return exists
+                    ? Optional.of(copyOf(identity.getAuthorizationIdentity().getAttributes()))
+                    : Optional.empty();
+        } finally {
+            identity.dispose();
+        }
+    }
+
+    private static Map<String, Set<String>> copyOf(Attributes attributes) {
+        Map<String, Set<String>> copy = new HashMap<>();
+        attributes.entries().forEach(entry -> copy.put(entry.getKey(), new HashSet<>(entry)));
+        return copy;
     }
 
     private void examineRealmOfAdministrator(String name) {

@@ -1,14 +1,11 @@
 package io.reprise.broker.web.security;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.reprise.broker.model.message.Sha256;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Base64;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -47,17 +44,8 @@ final class RecentLogins {
 
     /** The address is part of the key, because Elytron can derive roles from it. */
     Attempt withHeader(String authorization, String address) {
-        return new Attempt(() -> usernameIn(authorization), "address " + address + " " + authorization);
-    }
-
-    private static String usernameIn(String authorization) {
-        try {
-            byte[] pair = Base64.getDecoder()
-                    .decode(authorization.substring(authorization.indexOf(' ')).strip());
-            return new String(pair, UTF_8).split(":", 2)[0];
-        } catch (IllegalArgumentException malformed) {
-            return "";
-        }
+        return new Attempt(
+                () -> BasicCredentials.in(authorization).username(), "address " + address + " " + authorization);
     }
 
     boolean hasExternalUsers() {

@@ -13,11 +13,35 @@ import org.wildfly.security.auth.server.SecurityIdentity;
 import org.wildfly.security.evidence.PasswordGuessEvidence;
 
 /** Checks credentials in an Elytron security domain, without changing the thread's identity. Thread-safe. */
-record SecurityDomainCheck(SecurityDomain domain, RealmUsers users, RecentLogins recent) implements AccountCheck {
+final class SecurityDomainCheck implements AccountCheck {
     private static final System.Logger LOG = SafeLogger.of(SecurityDomainCheck.class);
 
+    private final SecurityDomain domain;
+    private final RealmUsers users;
+    private final RecentLogins recent;
+    private final HeldLogins held;
+
     SecurityDomainCheck(SecurityDomain domain, Duration cacheTime, InstantSource clock) {
-        this(domain, new RealmUsers(domain, clock), new RecentLogins(cacheTime, clock));
+        this.domain = domain;
+        users = new RealmUsers(domain, clock);
+        recent = new RecentLogins(cacheTime, clock);
+        held = new HeldLogins(this::currentUser, cacheTime, clock);
+    }
+
+    RealmUsers users() {
+        return users;
+    }
+
+    RecentLogins recent() {
+        return recent;
+    }
+
+    HeldLogins held() {
+        return held;
+    }
+
+    SecurityIdentity currentIdentity() {
+        return domain.getCurrentSecurityIdentity();
     }
 
     @Override
@@ -25,7 +49,31 @@ record SecurityDomainCheck(SecurityDomain domain, RealmUsers users, RecentLogins
         RecentLogins.Attempt attempt = recent.withPassword(username, password);
         return attempt.cachedUser()
                 .or(() -> authenticate(username, password, attempt))
-                .map(user -> new Account(user.identity(vpnName), user.roles(), user.checkClient(vpnName)));
+                .map(user -> new Account(
+                        user.identity(vpnName),
+                        user.roles(),
+                        user.checkClient(vpnName),
+                        held.watch(new PasswordLogin(username, password, user), vpnName)));
+    }
+
+    /**
+     * Repeats the login only if the user's entry differs, because Elytron derives roles only in a login. Repeating it every time would cost a
+     * password hash, and reset the count towards a lock-out.
+     */
+    private Optional<User> currentUser(PasswordLogin login) throws RealmUnavailableException {
+        if (users.attributesOf(login.username()).equals(Optional.of(login.user().attributes()))) {
+            return Optional.of(login.user());
+        }
+        RecentLogins.Attempt attempt = recent.withPassword(login.username(), login.password());
+        attempt.refused(); // A holder that is ended must not get back in through the cache.
+        try {
+            return authenticate(login.username(), login.password(), attempt);
+        } catch (BrokerException refusal) {
+            if (refusal.code() == ErrorCode.UNAUTHORIZED) {
+                return Optional.empty();
+            }
+            throw refusal;
+        }
     }
 
     private Optional<User> authenticate(String username, String password, RecentLogins.Attempt attempt) {

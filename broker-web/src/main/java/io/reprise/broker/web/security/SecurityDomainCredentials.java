@@ -3,6 +3,7 @@ package io.reprise.broker.web.security;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.ThreadPools;
 import io.reprise.broker.model.spi.access.Credentials;
 import io.reprise.broker.model.spi.management.Checklist;
 import io.reprise.broker.web.broker.JndiBrokerSource;
@@ -12,6 +13,7 @@ import jakarta.servlet.ServletContextListener;
 import java.time.InstantSource;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.wildfly.security.auth.server.SecurityDomain;
 
 /**
@@ -24,6 +26,7 @@ public final class SecurityDomainCredentials implements ServletContextListener {
     private static final long ALARM_PERIOD_SECONDS = 5;
 
     private volatile boolean stopped;
+    private @Nullable ThreadPools pools;
 
     @Override
     public void contextInitialized(ServletContextEvent event) {
@@ -38,7 +41,14 @@ public final class SecurityDomainCredentials implements ServletContextListener {
         LoginService logins = LoginService.of(event.getServletContext());
         SecurityDomainCheck check = logins.useDomain(domain);
         new UserNameFilter(logins).register(event.getServletContext());
-        register(check, logins, WebThreads.of(event.getServletContext()).timer());
+        WebThreads.Pools shared = WebThreads.of(event.getServletContext());
+        register(check, logins, shared.timer());
+
+        // A directory that hangs must not hold up a shared thread.
+        pools = new ThreadPools(shared.factory());
+        long pauseMillis = HeldLogins.PAUSE.toMillis();
+        var unused = pools.start("logins", 1)
+                .scheduleWithFixedDelay(check.held()::runOnce, pauseMillis, pauseMillis, TimeUnit.MILLISECONDS);
     }
 
     /** Retries until the engine is available, because it may start after the web module. */
@@ -66,5 +76,8 @@ public final class SecurityDomainCredentials implements ServletContextListener {
     @Override
     public void contextDestroyed(ServletContextEvent event) {
         stopped = true;
+        if (pools != null) {
+            pools.close();
+        }
     }
 }

@@ -8,6 +8,7 @@ import io.undertow.security.idm.Account;
 import io.undertow.servlet.handlers.ServletRequestContext;
 import java.security.Principal;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -15,11 +16,18 @@ import java.util.Set;
  *
  * @param inexactName see {@link ClientIdentity#inexactName}
  * @param aliases see {@link ClientIdentity#aliases}
+ * @param attributes those of the user's entry in a realm, from which the roles were derived
  */
-public record User(String name, Set<String> roles, boolean inexactName, List<String> aliases)
+public record User(
+        String name, Set<String> roles, boolean inexactName, List<String> aliases, Map<String, Set<String>> attributes)
         implements Principal, Account {
     /** The session attribute with the user of a single sign-on, whom the server's security domain does not know. */
     public static final String SESSION_ATTRIBUTE = User.class.getName();
+
+    /** A user whose attributes the broker does not have. */
+    public User(String name, Set<String> roles, boolean inexactName, List<String> aliases) {
+        this(name, roles, inexactName, aliases, Map.of());
+    }
 
     /** Makes this the user of the current request. */
     public void attachToRequest(String mechanism) {
@@ -36,13 +44,23 @@ public record User(String name, Set<String> roles, boolean inexactName, List<Str
      */
     boolean checkClient(String vpn) {
         List<String> clientRoles = List.of(Roles.CLIENT, Roles.ADMIN);
-        boolean client = clientRoles.stream().anyMatch(role -> has(role, vpn));
+        boolean client = isClient(vpn);
         if (!client
                 && roles.stream()
                         .anyMatch(own -> clientRoles.stream().anyMatch(role -> Roles.isForOneVpn(own, role)))) {
             throw notAClient(vpn);
         }
         return client;
+    }
+
+    /** Returns whether a connection to a VPN gets the same rights as one of the other user. Any role may count for a user who is not a client. */
+    boolean hasSameRights(User other, String vpn) {
+        return identity(vpn).equals(other.identity(vpn))
+                && (isClient(vpn) ? other.isClient(vpn) : roles.equals(other.roles));
+    }
+
+    private boolean isClient(String vpn) {
+        return has(Roles.CLIENT, vpn) || has(Roles.ADMIN, vpn);
     }
 
     BrokerException notAClient(String vpn) {

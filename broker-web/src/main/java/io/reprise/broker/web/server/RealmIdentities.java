@@ -28,7 +28,7 @@ public final class RealmIdentities {
     }
 
     /** Returns whether the server hides the user's data, after too many wrong passwords. */
-    static boolean isLockedOut(Object realmIdentity) {
+    public static boolean isLockedOut(Object realmIdentity) {
         return unwrap(realmIdentity, LOCK_OUT + "$Disabled") != null;
     }
 

@@ -138,7 +138,8 @@ class SecurityDomainCheckTest {
                 .hasMessageNotContaining("secret");
 
         realm.failWith(() -> null);
-        assertThat(credentials.login("shopper", "secret", "default").username()).isEqualTo("shopper");
+        assertThat(credentials.login("shopper", "secret", "default").identity().username())
+                .isEqualTo("shopper");
     }
 
     @Test

@@ -8,7 +8,11 @@ import java.util.Set;
 @FunctionalInterface
 public interface AccountCheck {
     /** @param client whether one of the roles allows the user to be a client */
-    record Account(ClientIdentity identity, Set<String> roles, boolean client) {}
+    record Account(ClientIdentity identity, Set<String> roles, boolean client, LoginWatch watch) {
+        public Account(ClientIdentity identity, Set<String> roles, boolean client) {
+            this(identity, roles, client, LoginWatch.NONE);
+        }
+    }
 
     /** Returns empty if the credentials are wrong. The account holds only for the given VPN. */
     Optional<Account> find(String username, String password, String vpnName);

@@ -3,6 +3,7 @@ package io.reprise.broker.model.spi.access;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -37,22 +38,22 @@ public final class Credentials {
     }
 
     /**
-     * Authenticates a client and returns its identity in one VPN.
+     * Authenticates a client for one VPN. Whatever outlasts the call must watch the login.
      *
      * @param username null or empty for a client without credentials
      * @throws BrokerException {@code VPN_STARTING} while the server's security domain is unavailable; {@code
      *     UNAUTHORIZED} if the password is wrong or the user is not allowed to be a client. Do not retry the latter,
      *     because that would lock the user out. {@code ACCESS_DENIED} if the user is a client of other VPNs only
      */
-    public ClientIdentity login(@Nullable String username, @Nullable String password, String vpnName) {
+    public Grant login(@Nullable String username, @Nullable String password, String vpnName) {
         return login(username, password, vpnName, roles -> false);
     }
 
     /** Also accepts a user who is not allowed to be a client, if {@code otherRoles} accepts the user's roles. */
-    public ClientIdentity login(
+    public Grant login(
             @Nullable String username, @Nullable String password, String vpnName, Predicate<Set<String>> otherRoles) {
         if (username == null || username.isEmpty()) {
-            return ClientIdentity.DEFAULT;
+            return Grant.unlimited(ClientIdentity.DEFAULT);
         }
         AccountCheck currentCheck = check;
         if (currentCheck == null) {
@@ -63,7 +64,7 @@ public final class Credentials {
         return currentCheck
                 .find(username, password == null ? "" : password, vpnName)
                 .filter(account -> account.client() || otherRoles.test(account.roles()))
-                .map(AccountCheck.Account::identity)
+                .map(account -> new Grant(account.identity(), Instant.MAX, account.watch()))
                 .orElseThrow(() -> BrokerException.refused(
                         ErrorCode.UNAUTHORIZED,
                         "connecting as user '" + username + "'",

@@ -65,7 +65,7 @@ public enum ServerHook {
             "logins and aliases in an LDAP realm that does not supply reprise-username"),
     REALM_IDENTITY(
             "Finds out which kind of realm holds a user, and whether the user is locked out",
-            "the aliases of a locked-out user that are no longer cached, and the accuracy of the advice realm-without-username"),
+            "the open connections of a locked-out user and its aliases that are no longer cached, and the accuracy of the advice realm-without-username"),
     HTTP_HOST(
             "Adds a handler and a filter to Undertow's default host",
             "/SEMP/v2 at the server's root, and the API's 503 response with Retry-After while the broker stops or the server is suspended"),

@@ -91,6 +91,10 @@ public final class EndpointActivation implements Activation, ManagedActivation, 
 
     @Override
     public void start() {
+        endpoint.whenLoginWithdrawn(cause -> environment.executor().execute(() -> {
+            lifecycle.awaitBinding();
+            lifecycle.unbind(String.valueOf(cause.getMessage()));
+        }));
         presenters.sharedDataSource().ifPresent(dataSource -> dataSource.start(lifecycle::unbind));
         environment
                 .engine()
@@ -112,7 +116,7 @@ public final class EndpointActivation implements Activation, ManagedActivation, 
         }
         ContainerLogFilter.SERVER.remove(calls);
         presenters.sharedDataSource().ifPresent(SharedDataSource::stop);
-        endpoint.release();
+        endpoint.close();
         DeployedApplication.Bean description = profile().describe();
         reports.close(shared -> shared.deactivatedBeans().add(module(), description));
         LOG.log(Level.INFO, "{0} is deactivated", name);

@@ -9,6 +9,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.ClockLead;
 import io.reprise.broker.model.spi.VpnSpi;
+import io.reprise.broker.model.spi.access.Grant;
 import io.reprise.broker.model.spi.artemis.ConfigurationMapping;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.declaration.DeclarationRefresh;
@@ -25,6 +26,7 @@ import io.reprise.broker.ra.live.ResumePosition;
 import jakarta.resource.spi.InvalidPropertyException;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks an activation's endpoint and binds a flow to it. Only one bind may run at a time. */
@@ -40,6 +42,8 @@ public final class EndpointBinding {
     private volatile @Nullable EndpointSetup lastSetup;
     private volatile @Nullable StandbyCause standbyCause;
     private volatile @Nullable LeftoverReport leftovers;
+    private volatile Consumer<BrokerException> loginWithdrawn = cause -> {};
+    private volatile Runnable stopWatchingLogin = () -> {};
 
     /** Administrators see {@code clientName} on the endpoint. A subscriber without a queue resumes at {@code livePosition}. */
     public EndpointBinding(
@@ -57,6 +61,11 @@ public final class EndpointBinding {
         this.replay = new ActivationReplay(clientName, clock);
     }
 
+    /** Sets what happens when the login of the last bind is withdrawn. It must not block. */
+    public void whenLoginWithdrawn(Consumer<BrokerException> action) {
+        loginWithdrawn = action;
+    }
+
     /** Returns the destination as last resolved. May be called from any thread. */
     public ResolvedDestination destination() {
         return destination;
@@ -70,8 +79,10 @@ public final class EndpointBinding {
      */
     public ConsumerFlow bind(BrokerSpi broker) {
         resolveAgainIfGuessed();
-        Caller caller = Caller.client(
-                destination.vpnName(), settings.identity().login().authenticate(broker, destination.vpnName()));
+        stopWatchingLogin.run();
+        Grant grant = settings.identity().login().authenticate(broker, destination.vpnName());
+        stopWatchingLogin = grant.watch().start(loginWithdrawn);
+        Caller caller = Caller.client(destination.vpnName(), grant.identity());
         VpnSpi vpn = broker.routing().connect(caller);
         DeclaredQueues queues = new DeclaredQueues(broker, caller, vpn);
         // The first delivery must already follow the server's configuration.
@@ -159,6 +170,12 @@ public final class EndpointBinding {
                 clientName,
                 livePosition,
                 replay.clock());
+    }
+
+    /** Called when the activation has stopped. */
+    public void close() {
+        stopWatchingLogin.run();
+        release();
     }
 
     /** Closes the temporary endpoint, if any. Called when the activation stops or the broker ends its flow. */
