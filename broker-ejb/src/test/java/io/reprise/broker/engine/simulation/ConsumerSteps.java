@@ -54,8 +54,13 @@ final class ConsumerSteps {
                     .ifPresent(target -> bind(world, target, clientSession, session));
         }
 
+        /** The first slot stands for a bean with {@code maxSession=1}. */
+        boolean isSerialBean() {
+            return slot == 0 && kind != Client.Kind.REMOTE;
+        }
+
         BindRequest toRequest(EndpointKind endpointKind, String clientSession) {
-            return new BindRequest(
+            BindRequest request = new BindRequest(
                     endpointKind,
                     endpoint,
                     "consumer " + slot,
@@ -64,6 +69,7 @@ final class ConsumerSteps {
                     RedeliveryOverride.NONE,
                     List.of(),
                     clientSession);
+            return isSerialBean() ? request.asSerialBean() : request;
         }
 
         private void bind(World world, EndpointLedger target, String clientSession, Function<Binding, Client> session) {

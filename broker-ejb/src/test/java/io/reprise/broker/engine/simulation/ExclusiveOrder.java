@@ -7,23 +7,18 @@ import io.reprise.broker.model.management.MessageState;
 /**
  * Checks that an exclusive endpoint serves one flow at a time, and that a flow with one session gets the messages in
  * order, unless {@link GroupOrder} or {@link RetryProgress} applies. No flow is served while the outcome of a slot is open.
+ * On a non-exclusive endpoint, a bean with one session and no competitor must not overtake a redelivery delay either.
  */
 final class ExclusiveOrder implements Invariant {
     @Override
     public void checkDelivery(World world, Client client, ExpectedCopy copy, Delivery delivery) {
+        checkDelays(client, copy);
         if (!copy.endpoint.isExclusive()) {
             return;
         }
         for (ExpectedCopy other : copy.endpoint.copies) {
             Violation.check(
                     !other.inLockedSlot, "slot overtaken", "%s got %s while %s may return", client, copy, other);
-            Violation.check(
-                    client.binding.sessionsOpened > 1 || !keepsPlace(other) || followsReplay(other, copy),
-                    "delay overtaken",
-                    "%s got %s during the delay of %s",
-                    client,
-                    copy,
-                    other);
             Violation.check(
                     (other.voided && other.holder == null)
                             || other.deliveringSessions()
@@ -47,8 +42,27 @@ final class ExclusiveOrder implements Invariant {
         }
     }
 
+    private static void checkDelays(Client client, ExpectedCopy copy) {
+        for (ExpectedCopy other : copy.endpoint.copies) {
+            Violation.check(
+                    client.binding.sessionsOpened > 1 || !keepsPlace(other) || followsReplay(other, copy),
+                    "delay overtaken",
+                    "%s got %s during the delay of %s",
+                    client,
+                    copy,
+                    other);
+        }
+    }
+
     static boolean coversDelays(EndpointLedger endpoint) {
-        return endpoint.isExclusive() && endpoint.settings.get(EndpointAttributes.REDELIVERY_DELAY_ORDER_ENABLED);
+        return endpoint.settings.get(EndpointAttributes.REDELIVERY_DELAY_ORDER_ENABLED)
+                && (endpoint.isExclusive() || hasOnlyASerialBean(endpoint));
+    }
+
+    private static boolean hasOnlyASerialBean(EndpointLedger endpoint) {
+        return !endpoint.isPartitioned()
+                && endpoint.activeBindings().size() == 1
+                && endpoint.activeBindings().stream().allMatch(binding -> binding.request.isSerialBean());
     }
 
     /** A replay's copies come before the backlog that it keeps. */

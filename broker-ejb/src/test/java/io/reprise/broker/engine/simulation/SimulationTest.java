@@ -117,6 +117,35 @@ class SimulationTest {
         assertKeepsGuarantees(Trace.of(0, Trace.Mode.SINGLE, steps));
     }
 
+    /** The random traces rarely leave such a bean alone with a delay. It must go on while it has a competitor, and after each delay. */
+    @ParameterizedTest
+    @CsvSource({"SHARED, POLLING", "SHARED, PUSHED", "GROUPED, BATCHING"})
+    void aBeanWithOneSessionKeepsItsOrderThroughDelaysOnASharedQueue(EndpointSteps.Type type, Client.Kind kind) {
+        List<Step> steps = new ArrayList<>(List.of(
+                new EndpointSteps.Create("a", type, "t/>"),
+                new EndpointSteps.Configure(
+                        "a",
+                        Map.of("maxRedelivery", 0, "redeliveryDelayEnabled", true, "redeliveryDelayOrderEnabled", true)),
+                new SendSteps.Publish(
+                        0,
+                        false,
+                        IntStream.rangeClosed(1, 20)
+                                .mapToObj(SimulationTest::send)
+                                .toList()),
+                new ConsumerSteps.Bind(0, "a", kind, Selection.ALL, 1, 0, false)));
+        for (int i = 0; i < 12; i++) {
+            steps.add(new ConsumerSteps.Settle(0, 0, i % 3 == 0 ? Outcome.FAIL : Outcome.ACCEPT));
+            steps.add(new ConsumerSteps.Credit(0, 1));
+            if (i == 9) {
+                steps.add(new ConsumerSteps.Bind(1, "a", Client.Kind.POLLING, Selection.ALL, 0, 0, false));
+            }
+            steps.add(new TimeSteps.Advance(2_000, false));
+        }
+        steps.add(new FinalDrain());
+
+        assertKeepsGuarantees(Trace.of(0, Trace.Mode.SINGLE, steps));
+    }
+
     @ParameterizedTest
     @EnumSource(SendThenRead.Reader.class)
     void eachReaderSeesTheSendsThatHaveReturned(SendThenRead.Reader reader) {
