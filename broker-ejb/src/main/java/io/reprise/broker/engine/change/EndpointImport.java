@@ -114,6 +114,9 @@ record EndpointImport(
         if (!after.equals(before)) {
             planBuilder.tryStep(() -> resubscribe(endpoint, after));
         }
+        if (steps().keepSubscriptions(endpoint.kind(), endpoint.name(), endpoint.subscriptions())) {
+            planBuilder.noteKeptSubscriptions();
+        }
     }
 
     private void resubscribe(EndpointDefinition endpoint, TreeSet<TopicFilter> filters) {

@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.change;
 
+import io.reprise.broker.engine.endpoint.BeanClaims;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.SettingSources;
 import io.reprise.broker.engine.selector.Selector;
@@ -11,6 +12,7 @@ import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.settings.FirstVersion;
+import io.reprise.broker.model.spi.BeanFilters;
 import io.reprise.broker.model.spi.declaration.DeclaredEndpoint;
 import io.reprise.broker.model.spi.transfer.SubscriberText;
 import io.reprise.broker.model.topic.TopicFilter;
@@ -234,6 +236,9 @@ public record EndpointSteps(ConfigurationDraft draft) {
 
     public void subscribe(EndpointKind kind, String name, TopicFilter filter) {
         EndpointConfig before = require(kind, name);
+        if (keepSubscriptions(kind, name, List.of(filter))) {
+            return;
+        }
         if (before.subscriptions().contains(filter)) {
             throw new BrokerException(
                     ErrorCode.ALREADY_EXISTS,
@@ -256,6 +261,40 @@ public record EndpointSteps(ConfigurationDraft draft) {
 
     public void setSubscriptions(String queueName, Collection<TopicFilter> filters) {
         replaceSubscriptions(require(EndpointKind.QUEUE, queueName), new TreeSet<>(filters));
+        keepSubscriptions(EndpointKind.QUEUE, queueName, filters);
+    }
+
+    /** Takes over those of these subscriptions that a bean has added, so that they outlast it. Returns whether there were any. */
+    boolean keepSubscriptions(EndpointKind kind, String name, Collection<TopicFilter> filters) {
+        EndpointConfig before = require(kind, name);
+        BeanClaims claims = before.sources().beans().without(filters);
+        if (claims.equals(before.sources().beans())) {
+            return false;
+        }
+        draft.put(before.withSources(before.sources().with(claims)));
+        return true;
+    }
+
+    /** Adds a bean's missing subscriptions, and updates its claims. */
+    public void subscribeBean(String queueName, BeanFilters request) {
+        EndpointConfig before = require(EndpointKind.QUEUE, queueName);
+        BeanClaims claims = before.sources().beans().after(request, before.subscriptions());
+        TreeSet<TopicFilter> filters = new TreeSet<>(before.subscriptions());
+        EndpointConfig after =
+                filters.addAll(request.filters()) ? before.withSubscriptions(List.copyOf(filters)) : before;
+        draft.put(after.withSources(after.sources().with(claims)));
+    }
+
+    /** Removes and returns the subscriptions that their beans have released, except those that a bound consumer names. */
+    public Set<TopicFilter> removeReleased(String queueName, Set<TopicFilter> named) {
+        EndpointConfig before = require(EndpointKind.QUEUE, queueName);
+        Set<TopicFilter> removed = new TreeSet<>(before.sources().beans().released());
+        removed.removeAll(named);
+        TreeSet<TopicFilter> filters = new TreeSet<>(before.subscriptions());
+        if (filters.removeAll(removed)) {
+            replaceSubscriptions(before, filters);
+        }
+        return removed;
     }
 
     public void setTopic(String topicEndpointName, TopicFilter topic) {

@@ -25,6 +25,7 @@ final class ImportPlanBuilder {
     private final ImportOptions options;
     private final List<PlannedChange> changes = new ArrayList<>();
     private final List<DefinitionProblem> problems = new ArrayList<>();
+    private boolean keepsSubscriptions;
 
     ImportPlanBuilder(String vpn, ImportOptions options) {
         this.vpn = vpn;
@@ -138,7 +139,11 @@ final class ImportPlanBuilder {
                         .collect(Collectors.joining("; "));
     }
 
+    void noteKeptSubscriptions() {
+        keepsSubscriptions = true;
+    }
+
     VpnImportPlan build() {
-        return new VpnImportPlan(List.copyOf(changes), List.copyOf(problems));
+        return new VpnImportPlan(List.copyOf(changes), List.copyOf(problems), keepsSubscriptions);
     }
 }

@@ -67,7 +67,15 @@ public record EndpointConfig(
     public EndpointConfig withSubscriptions(List<TopicFilter> changed) {
         SubscriberText kept = changed.equals(subscriptions) ? subscriber : null;
         return new EndpointConfig(
-                id, kind, name, settings, version + 1, createdMillis, List.copyOf(changed), sources, kept);
+                id,
+                kind,
+                name,
+                settings,
+                version + 1,
+                createdMillis,
+                List.copyOf(changed),
+                sources.with(sources.beans().onlyOf(changed)),
+                kept);
     }
 
     public boolean subscribesTo(List<TopicFilter> topics, String selector) {

@@ -17,11 +17,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param declared whether the endpoint was created from a declaration, and so follows it
  * @param byAttribute the overrides, and the values that the server's configuration gives
+ * @param beans the subscriptions that beans have added
  */
-public record SettingSources(boolean declared, Map<String, String> byAttribute) {
+public record SettingSources(boolean declared, Map<String, String> byAttribute, BeanClaims beans) {
     public static final String ADMINISTRATOR = "administrator";
     public static final String APPLICATION = "application";
-    public static final SettingSources NONE = new SettingSources(false, Map.of());
+    public static final SettingSources NONE = new SettingSources(false, Map.of(), BeanClaims.NONE);
 
     /** The stored key that marks a declared endpoint. */
     private static final String ALL_OTHERS = "*";
@@ -62,7 +63,11 @@ public record SettingSources(boolean declared, Map<String, String> byAttribute) 
     public SettingSources without(String attribute) {
         Map<String, String> changed = new HashMap<>(byAttribute);
         changed.remove(attribute);
-        return new SettingSources(declared, changed);
+        return new SettingSources(declared, changed, beans);
+    }
+
+    public SettingSources with(BeanClaims changed) {
+        return new SettingSources(declared, byAttribute, changed);
     }
 
     public boolean hasOverrides() {
@@ -78,7 +83,7 @@ public record SettingSources(boolean declared, Map<String, String> byAttribute) 
                         EndpointAttributes.MAX_SPOOL_USAGE.required(kind).name()))) {
             changed.put(EndpointAttributes.MAX_SPOOL_BYTES.toString(), source);
         }
-        return new SettingSources(declared, changed);
+        return new SettingSources(declared, changed, beans);
     }
 
     /** Returns the sources of an endpoint that follows a declaration with the given sources. */
@@ -89,7 +94,7 @@ public record SettingSources(boolean declared, Map<String, String> byAttribute) 
                 changed.put(attribute, source);
             }
         });
-        return new SettingSources(true, changed);
+        return new SettingSources(true, changed, beans);
     }
 
     /** Returns a source for every attribute, given the values that the VPN has as defaults. */
@@ -109,12 +114,14 @@ public record SettingSources(boolean declared, Map<String, String> byAttribute) 
         if (declared) {
             stored.put(ALL_OTHERS, DECLARATION);
         }
+        beans.addTo(stored);
         return stored;
     }
 
     static SettingSources ofStored(Map<String, String> stored) {
         Map<String, String> byAttribute = new HashMap<>(stored);
         boolean declared = byAttribute.remove(ALL_OTHERS) != null;
-        return stored.isEmpty() ? NONE : new SettingSources(declared, byAttribute);
+        BeanClaims beans = BeanClaims.takeFrom(byAttribute);
+        return stored.isEmpty() ? NONE : new SettingSources(declared, byAttribute, beans);
     }
 }

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Finds the subscriptions that a queue has kept after its beans' {@code subscriptions} changed. They are only reported, because an
- * administrator or a bean that is not running may have added them.
+ * Finds the subscriptions of a queue that its bound beans do not name. They are an administrator's, date from before release 2.0, or belong to a
+ * bean that is not running, so they are only reported.
  */
 final class LeftoverSubscriptions {
     private static final int MAX_LISTED = 5;

@@ -11,6 +11,7 @@ import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.management.VpnEndpoints;
+import io.reprise.broker.model.spi.BeanFilters;
 import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.transfer.Transfers;
@@ -27,7 +28,9 @@ public class RoutingService extends Feature<RoutingSpi> implements RoutingSpi {
 
     @Override
     protected List<Runnable> startWork(VpnEpoch epoch) {
-        return List.of(epoch.schedule("temporary endpoints", epoch.state(TemporaryEndpoints.class)));
+        return List.of(
+                epoch.schedule("temporary endpoints", epoch.state(TemporaryEndpoints.class)),
+                epoch.schedule("subscriptions of beans", epoch.state(BeanSubscriptions.class)));
     }
 
     @Override
@@ -68,6 +71,12 @@ public class RoutingService extends Feature<RoutingSpi> implements RoutingSpi {
         scope.access().requireConnect(scope.directory());
         scope.requireSubscribe(TemporaryEndpoints.topics(request));
         return scope.epoch().state(TemporaryEndpoints.class).create(request, scope.username());
+    }
+
+    @Override
+    public void subscribeBean(Caller caller, String queueName, BeanFilters request) {
+        CallScope scope = host().scope(caller);
+        scope.epoch().state(BeanSubscriptions.class).subscribe(scope, queueName, request);
     }
 
     @Override

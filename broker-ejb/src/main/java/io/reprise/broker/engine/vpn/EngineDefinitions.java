@@ -53,7 +53,8 @@ record EngineDefinitions(Vpns vpns, InstantSource clock) implements BrokerDefini
 
     private record PlannedVpnImport(VpnDefinition vpn, boolean isNew, VpnImportPlan plan) {
         boolean changesAnything() {
-            return plan.changes().stream().anyMatch(change -> MODIFYING_ACTIONS.contains(change.action()));
+            return plan.keepsSubscriptions()
+                    || plan.changes().stream().anyMatch(change -> MODIFYING_ACTIONS.contains(change.action()));
         }
     }
 
@@ -164,7 +165,8 @@ record EngineDefinitions(Vpns vpns, InstantSource clock) implements BrokerDefini
             problems.add(problem(vpn, invalidName));
         }
         VpnImportPlan plan = VpnImport.plan(ConfigurationDraft.ofNewVpn(vpn.name(), clock), vpn, options);
-        return new PlannedVpnImport(vpn, true, new VpnImportPlan(markVpnAsCreated(plan.changes()), plan.problems()));
+        return new PlannedVpnImport(
+                vpn, true, new VpnImportPlan(markVpnAsCreated(plan.changes()), plan.problems(), false));
     }
 
     private static void requireExpected(

@@ -37,6 +37,7 @@ import io.reprise.broker.engine.replay.AgingReplays;
 import io.reprise.broker.engine.replay.point.DeliveryPauses;
 import io.reprise.broker.engine.replay.recovery.RecoveryCatalog;
 import io.reprise.broker.engine.room.BacklogMemory;
+import io.reprise.broker.engine.routing.BeanSubscriptions;
 import io.reprise.broker.engine.routing.Publishing;
 import io.reprise.broker.engine.routing.SubscriptionChanges;
 import io.reprise.broker.engine.routing.TemporaryEndpoints;
@@ -179,6 +180,7 @@ final class OwnedVpn implements VpnEpoch {
                         publishing,
                         new TemporaryEndpoints(core, leftOver),
                         new SubscriptionChanges(core),
+                        new BeanSubscriptions(core),
                         new DeadLetterIndexes(core),
                         new AgingReplays(core, recoveries.holds()))
                 .collect(Collectors.toUnmodifiableMap(Object::getClass, each -> each));

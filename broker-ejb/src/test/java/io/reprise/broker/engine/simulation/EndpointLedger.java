@@ -21,6 +21,7 @@ final class EndpointLedger {
     final Ledger ledger;
     final String name;
     final Set<TopicFilter> filters;
+    final Map<TopicFilter, Set<String>> beansByFilter = new HashMap<>();
     final long createdTick;
 
     /**

@@ -162,6 +162,7 @@ final class EndpointSteps {
         if (endpoint.filters.contains(topics)) {
             world.administration().removeSubscription(endpoint.kind(), endpoint.name, topics);
             endpoint.filters.remove(topics);
+            endpoint.beansByFilter.remove(topics);
         } else {
             world.administration().addSubscription(endpoint.kind(), endpoint.name, topics);
             endpoint.filters.add(topics);

@@ -125,7 +125,13 @@ class SimulationTest {
                 new EndpointSteps.Create("a", type, "t/>"),
                 new EndpointSteps.Configure(
                         "a",
-                        Map.of("maxRedelivery", 0, "redeliveryDelayEnabled", true, "redeliveryDelayOrderEnabled", true)),
+                        Map.of(
+                                "maxRedelivery",
+                                0,
+                                "redeliveryDelayEnabled",
+                                true,
+                                "redeliveryDelayOrderEnabled",
+                                true)),
                 new SendSteps.Publish(
                         0,
                         false,

@@ -45,6 +45,7 @@ final class StepCatalog {
             new Kind("diverts", 3, DivertLedger::drawChange),
             new Kind("pauses", 3, EndpointSteps.Configure::drawSwitch),
             new Kind("subscriptions", 2, EndpointSteps.ToggleSubscription::draw),
+            new Kind("subscriptions", 2, DeployBean::draw),
             new Kind("deletion", 1, EndpointSteps.Recreate::draw),
             new Kind("message actions", 3, EndpointSteps.MessageAction::draw),
             new Kind("message actions", 3, ActOnMessage::draw),

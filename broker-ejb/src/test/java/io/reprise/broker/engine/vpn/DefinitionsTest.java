@@ -36,7 +36,10 @@ import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
+import io.reprise.broker.model.spi.BeanFilters;
+import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.vpn.Caller;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -271,6 +274,30 @@ class DefinitionsTest {
 
     private EndpointView queue(String name) {
         return broker.administration.endpoint(EndpointKind.QUEUE, name).orElseThrow();
+    }
+
+    @Test
+    void aSubscriptionThatTheFileNamesOutlastsTheBeanThatAddedIt() {
+        broker.createQueue("q");
+        deployBean(TopicFilter.of("a"));
+
+        importDocument(",'queues':[{'queueName':'q','subscriptions':[{'subscriptionTopic':'a'}]}]", REPLACE);
+        deployBean(TopicFilter.of("b"));
+
+        assertThat(broker.administration
+                        .endpoint(EndpointKind.QUEUE, "q")
+                        .orElseThrow()
+                        .subscriptions())
+                .containsExactly(TopicFilter.of("a"), TopicFilter.of("b"));
+    }
+
+    private void deployBean(TopicFilter filter) {
+        broker.features
+                .instance(RoutingSpi.class)
+                .subscribeBean(
+                        Caller.application("default"),
+                        "q",
+                        new BeanFilters("Bean", List.of(filter), BeanFilters.Occasion.DEPLOYED));
     }
 
     @Test

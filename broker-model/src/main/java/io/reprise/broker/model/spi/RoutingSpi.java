@@ -15,6 +15,9 @@ public interface RoutingSpi extends Routing {
     /** Replaces the topic of a durable subscription in one commit. Unlike {@link #subscribe}, it keeps the messages and the consumers. */
     void correctTopic(Caller caller, String endpointName, TopicFilter topic);
 
+    /** Adds the subscriptions that a bean names to its queue, and removes those that only its earlier deployment added. */
+    void subscribeBean(Caller caller, String queueName, BeanFilters request);
+
     /** Returns the operations for a move from or to Artemis. Only the broker calls them, so no client's access rules apply. */
     Transfers transfers(String vpnName);
 }

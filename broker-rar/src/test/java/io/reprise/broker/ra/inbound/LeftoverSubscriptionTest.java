@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointCondition;
 import io.reprise.broker.model.management.EndpointHealth;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
 import io.reprise.broker.ra.environment.EngineAccess;
@@ -14,7 +17,10 @@ import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.TestContainer;
 import io.reprise.broker.ra.fake.TestTransactions;
 import io.reprise.broker.ra.inbound.activation.EndpointActivation;
+import jakarta.jms.JMSException;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import javax.naming.NameNotFoundException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,9 +35,48 @@ class LeftoverSubscriptionTest {
             new AdapterEnvironment(engine, executor, TestTransactions.server(), InstantSource.system()), name -> {
                 throw new NameNotFoundException(name);
             });
+    private final List<String> received = new ArrayList<>();
 
     @Test
-    void isReportedOnTheQueueAndTheActivationUntilItIsRemoved() throws Exception {
+    void aRedeployedBeanGetsOnlyWhatItSubscribesTo() throws Exception {
+        deploy("sales/>");
+        inbound.stopAll();
+        publish("sales/us/1");
+        broker.vpn(Broker.DEFAULT_VPN).reopen();
+
+        deploy("sales/eu/>");
+        publish("sales/us/2", "sales/eu/1");
+
+        assertThat(received).containsExactly("sales/us/1", "sales/eu/1");
+        assertThat(queue().condition()).isEqualTo(EndpointCondition.OK);
+    }
+
+    @Test
+    void aBeanWithoutThePropertyLosesItsEarlierSubscriptions() throws Exception {
+        deploy("sales/>");
+        inbound.stopAll();
+
+        deploy("");
+        publish("sales/us/1");
+
+        assertThat(received).isEmpty();
+    }
+
+    @Test
+    void oneOfTwoBeansOfAClassMissesNothingWhileOnlyTheOtherHasStarted() throws Exception {
+        deploy("sales/us/>");
+        deploy("sales/eu/>");
+        inbound.stopAll();
+
+        deploy("sales/eu/>");
+        publish("sales/us/1");
+
+        assertThat(received).containsExactly("sales/us/1");
+    }
+
+    @Test
+    void anAdministratorsIsReportedOnTheQueueAndTheActivationUntilItIsRemoved() throws Exception {
+        createQueue("sales/>");
         deploy("sales/>");
         inbound.stopAll();
 
@@ -60,8 +105,7 @@ class LeftoverSubscriptionTest {
 
     @Test
     void listsOnlyTheFirstOfMany() throws Exception {
-        deploy("a,b,c,d,e,f,g");
-        inbound.stopAll();
+        createQueue("a", "b", "c", "d", "e", "f", "g");
 
         deploy("a");
 
@@ -76,8 +120,35 @@ class LeftoverSubscriptionTest {
         spec.setAutoCreate("true");
         spec.setMaxSession("1");
         spec.setSubscriptions(subscriptions);
-        inbound.activate(new TestContainer(TestTransactions.manager(), message -> {}), spec);
+        inbound.activate(new TestContainer(TestTransactions.manager(), this::onMessage), spec);
         engine.open();
+        executor.runAll();
+    }
+
+    private void onMessage(jakarta.jms.Message message) {
+        try {
+            received.add(message.getBody(String.class));
+        } catch (JMSException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private void createQueue(String... filters) {
+        broker.vpn(Broker.DEFAULT_VPN).createQueue("sales");
+        for (String filter : filters) {
+            broker.administration(Broker.DEFAULT_VPN)
+                    .addSubscription(EndpointKind.QUEUE, "sales", TopicFilter.of(filter));
+        }
+    }
+
+    private void publish(String... topics) {
+        for (String topic : topics) {
+            broker.vpn(Broker.DEFAULT_VPN)
+                    .spi()
+                    .commit(WorkUnit.publishing(
+                            Message.to(TopicName.of(topic)).text(topic).build()))
+                    .orThrow();
+        }
         executor.runAll();
     }
 

@@ -245,8 +245,11 @@ class TroubledBeansIT {
         broker.createVpn("retail");
         RepriseClient retail = broker.ofVpn("retail");
         String monitor = "SEMP/v2/monitor/msgVpns/retail/";
-        deploySales("sales/>,-o'brien/$HOME");
+        deploySales("sales/us/>");
         server.management().undeploy("sales.war");
+        for (String topic : List.of("sales/>", "-o'brien/$HOME")) {
+            retail.subscribe("sales", topic);
+        }
         deploySales("sales/eu/>");
 
         String reason = api.get(monitor + "queues/sales").data().getString("conditionReason");

@@ -8,6 +8,7 @@ import io.reprise.broker.model.management.PushStatistics;
 import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.BeanFilters;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.management.PushCountersRegistry;
 import io.reprise.broker.model.topic.TopicFilter;
@@ -53,6 +54,11 @@ record LocalManagement(BrokerSpi local, String vpnName) implements VpnManagement
     @Override
     public void unsubscribe(Caller caller, String endpointName) {
         local.routing().unsubscribe(caller, endpointName);
+    }
+
+    @Override
+    public void subscribeBean(Caller caller, String queueName, BeanFilters request) {
+        local.routing().subscribeBean(caller, queueName, request);
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.reprise.broker.model.management.PushStatistics;
 import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.spi.AdministrationSpi;
+import io.reprise.broker.model.spi.BeanFilters;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Replay;
@@ -43,6 +44,9 @@ public interface VpnManagement {
 
     @Forwarded(CHANGE)
     void setSubscriptions(Caller caller, String queueName, Set<TopicFilter> filters);
+
+    @Forwarded(CHANGE)
+    void subscribeBean(Caller caller, String queueName, BeanFilters request);
 
     @Forwarded(CHANGE)
     void correctTopic(Caller caller, String endpointName, TopicFilter topic);

@@ -5,6 +5,7 @@ import io.reprise.broker.model.delivery.DurableSubscription;
 import io.reprise.broker.model.delivery.TemporaryEndpoint;
 import io.reprise.broker.model.delivery.TemporaryRequest;
 import io.reprise.broker.model.management.VpnEndpoints;
+import io.reprise.broker.model.spi.BeanFilters;
 import io.reprise.broker.model.spi.RoutingSpi;
 import io.reprise.broker.model.spi.transfer.Transfers;
 import io.reprise.broker.model.topic.TopicFilter;
@@ -48,6 +49,11 @@ record RoutedRouting(ClusterRoutes routes) implements RoutingSpi {
     @Override
     public TemporaryEndpoint createTemporary(Caller caller, TemporaryRequest request) {
         return new RoutedConsumers(routes).createTemporary(caller, request);
+    }
+
+    @Override
+    public void subscribeBean(Caller caller, String queueName, BeanFilters request) {
+        routes.management(caller.vpnName()).subscribeBean(caller, queueName, request);
     }
 
     @Override

@@ -29,4 +29,10 @@ public record ActivationView(
         String reason,
         Instant since,
         long deliveredMsgs,
-        long failedMsgs) {}
+        long failedMsgs) {
+
+    /** Returns the bean's class, given an activation's name. */
+    public static String classNameOf(String name) {
+        return name.replaceFirst("#\\d+$", "");
+    }
+}

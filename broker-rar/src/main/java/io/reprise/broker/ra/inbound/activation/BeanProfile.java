@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.inbound.activation;
 
+import io.reprise.broker.model.spi.management.ActivationView;
 import io.reprise.broker.model.spi.management.DeployedApplication;
 import io.reprise.broker.ra.inbound.ahead.CommitTimes;
 import io.reprise.broker.ra.inbound.destination.ResolvedDestination;
@@ -30,11 +31,7 @@ public record BeanProfile(
         Optional<CommitTimes.Waiting> waiting,
         boolean transacted) {
     public String className() {
-        return classNameOf(activation);
-    }
-
-    static String classNameOf(String activation) {
-        return activation.replaceFirst("#\\d+$", "");
+        return ActivationView.classNameOf(activation);
     }
 
     public boolean loadsException(String name) {

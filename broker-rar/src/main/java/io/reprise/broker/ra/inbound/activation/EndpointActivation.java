@@ -208,7 +208,7 @@ public final class EndpointActivation implements Activation, ManagedActivation, 
     public Bean bean() {
         ResolvedDestination destination = endpoint.destination();
         return new Bean(
-                destination.vpnName(), BeanProfile.classNameOf(name), destination.kind(), destination.displayName());
+                destination.vpnName(), ActivationView.classNameOf(name), destination.kind(), destination.displayName());
     }
 
     @Override

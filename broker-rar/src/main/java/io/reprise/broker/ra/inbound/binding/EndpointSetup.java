@@ -12,9 +12,14 @@ import io.reprise.broker.model.error.Idempotent;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.EndpointAdministration;
 import io.reprise.broker.model.management.EndpointView;
+import io.reprise.broker.model.spi.BeanFilters;
+import io.reprise.broker.model.spi.BeanFilters.Occasion;
 import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.spi.artemis.JndiPrefix;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.spi.management.ActivationState;
+import io.reprise.broker.model.spi.management.ActivationView;
+import io.reprise.broker.model.spi.management.Activations;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.artemis.ArtemisNames;
@@ -66,7 +71,7 @@ final class EndpointSetup {
      */
     ConsumerFlow bind(String clientName, boolean resuming, Optional<String> deadMessageQueue) {
         boolean queue = destination.kind() == EndpointKind.QUEUE;
-        String name = queue ? ensureQueue() : ensureSubscription(resuming);
+        String name = queue ? ensureQueue(clientName, resuming) : ensureSubscription(resuming);
         endpointName = name;
         Optional<EndpointView> endpoint = find(name);
         endpoint.ifPresent(view -> configure(view, clientName, deadMessageQueue));
@@ -123,25 +128,33 @@ final class EndpointSetup {
         }
     }
 
-    private String ensureQueue() {
+    private String ensureQueue(String clientName, boolean resuming) {
         if (destination.createdIfMissing() && find(destination.endpointName()).isEmpty()) {
+            destination.subscriptions().forEach(broker.routing().endpoints(caller)::requireSubscribe);
             Idempotent.create(() -> endpoints.createEndpoint(
                     EndpointKind.QUEUE,
                     destination.endpointName(),
                     EndpointSettings.clientCreated(EndpointKind.QUEUE),
-                    destination.subscriptions()));
+                    List.of()));
         }
         String name = declaredQueues.resolveOrCreate(destination.endpointName(), destination.declared());
-        find(name).ifPresent(this::addMissingSubscriptions);
+        BeanFilters filters = new BeanFilters(
+                ActivationView.classNameOf(clientName),
+                destination.subscriptions(),
+                resuming ? Occasion.RESUMED : firstOccasion(clientName));
+        broker.routing().subscribeBean(caller, name, filters);
         return name;
     }
 
-    private void addMissingSubscriptions(EndpointView queue) {
-        for (TopicFilter filter : destination.subscriptions()) {
-            if (!queue.subscriptions().contains(filter)) {
-                Idempotent.create(() -> endpoints.addSubscription(EndpointKind.QUEUE, queue.name(), filter));
-            }
-        }
+    private Occasion firstOccasion(String clientName) {
+        boolean hasTwin = broker.shared(Activations.class, Activations::new).list().stream()
+                .filter(other -> !other.name().equals(clientName) && other.state() != ActivationState.STOPPED)
+                .filter(other -> other.vpnName().equals(destination.vpnName())
+                        && other.kind() == EndpointKind.QUEUE
+                        && other.endpointName().equals(destination.endpointName()))
+                .anyMatch(other ->
+                        ActivationView.classNameOf(other.name()).equals(ActivationView.classNameOf(clientName)));
+        return hasTwin ? Occasion.DEPLOYED_BESIDE : Occasion.DEPLOYED;
     }
 
     private String ensureSubscription(boolean resuming) {

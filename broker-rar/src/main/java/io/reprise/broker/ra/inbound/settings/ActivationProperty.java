@@ -99,7 +99,7 @@ public enum ActivationProperty {
     SUBSCRIPTIONS(
             "subscriptions",
             described("topic filters, separated by commas"),
-            "Topic subscriptions to add to the queue if they are missing. Others stay, and are reported as `leftover-subscription`."),
+            "Topic subscriptions to add to the queue. One that you take out of the list is [removed again](../jakarta-messaging.md#changing-a-beans-subscriptions)."),
     AUTO_CREATE(
             "autoCreate",
             flag().byDefault(false),

@@ -8,6 +8,7 @@ import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.spi.consumer.PausePolicy;
 import io.reprise.broker.model.spi.consumer.UnconfirmedMessages;
+import io.reprise.broker.model.spi.management.ActivationView;
 import io.reprise.broker.model.spi.transfer.SubscriberText;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.ra.environment.Login;
@@ -51,7 +52,7 @@ public record ActivationSettings(
     /** @param activation the bean's class, followed by a number that changes with each activation */
     public PausePolicy pausePolicy(String activation) {
         return new PausePolicy(
-                activation.replaceFirst("#\\d+$", ""), pause.failures(), pause.interval(), delivery.maxSession() == 1);
+                ActivationView.classNameOf(activation), pause.failures(), pause.interval(), delivery.maxSession() == 1);
     }
 
     /** Returns the effective values, for the log. */
