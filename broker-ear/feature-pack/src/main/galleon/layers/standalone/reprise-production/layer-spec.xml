@@ -34,10 +34,6 @@
     <param name="system-property" value="reprise.outageExceptions"/>
     <param name="value" value="${reprise.outageExceptions:java.net.SocketException,java.net.SocketTimeoutException,java.net.http.HttpTimeoutException}"/>
   </feature>
-  <feature spec="system-property">
-    <param name="system-property" value="reprise.sharedDataSourceRequired"/>
-    <param name="value" value="${reprise.sharedDataSourceRequired:true}"/>
-  </feature>
 
   <packages>
     <package name="reprise-production"/>

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The datasource that a bean or the server's configuration names as shared. It is used only after its {@link DataSourceCheck} has passed.
- * While that fails, transactions complete through XA, or roll back if the datasource is required. Thread-safe.
+ * While that fails, transactions roll back, or complete through XA if the datasource is not required. Thread-safe.
  */
 public final class SharedDataSource implements SlotWriter {
     private static final System.Logger LOG = SafeLogger.of(SharedDataSource.class);
@@ -204,7 +204,7 @@ public final class SharedDataSource implements SlotWriter {
         }
         refusal().ifPresent(reason -> {
             throw new BrokerException(
-                    ErrorCode.NOT_STORED, "Nothing was committed, because sharedDataSourceRequired is set. " + reason);
+                    ErrorCode.NOT_STORED, "Nothing was committed, because sharedDataSourceRequired is true. " + reason);
         });
     }
 

@@ -29,7 +29,7 @@ public record SharingSettings(String jndiName, boolean required) {
 
     /** Like {@link #ofSenders}, with the activation properties that override the system properties. */
     public static Optional<SharingSettings> ofBean(Optional<String> jndiName, Optional<Boolean> required) {
-        boolean isRequired = required.orElseGet(new BooleanProperty(REQUIRED_PROPERTY, false)::read);
+        boolean isRequired = required.orElseGet(new BooleanProperty(REQUIRED_PROPERTY, true)::read);
         return Optional.of(jndiName.orElseGet(() -> System.getProperty(PROPERTY, ""))
                         .strip())
                 .filter(name -> !name.isEmpty() && !name.equalsIgnoreCase(NONE))

@@ -121,9 +121,9 @@ final class SharedDataSourceTest {
     }
 
     @Test
-    void aBeanWaitsForItsRequiredDatasourceWhileItsSubscriptionCollectsMessages() throws Exception {
+    void aBeanWaitsForItsDatasourceWhileItsSubscriptionCollectsMessages() throws Exception {
         database.granted = false;
-        RepriseActivationSpec spec = requiring(SlotDatabase.NAME);
+        RepriseActivationSpec spec = sharing(SlotDatabase.NAME);
         spec.setDestinationType("jakarta.jms.Topic");
         spec.setSetupAttempts("1");
         inbound.activate(new TestContainer(manager, received::add), spec);
@@ -146,8 +146,21 @@ final class SharedDataSourceTest {
 
     @Test
     void aBeanCannotRequireADatasourceThatItDoesNotShare() {
-        assertThatThrownBy(() -> inbound.activate(new TestContainer(manager, received::add), requiring("none")))
+        RepriseActivationSpec spec = sharing("none");
+        spec.setSharedDataSourceRequired("true");
+
+        assertThatThrownBy(() -> inbound.activate(new TestContainer(manager, received::add), spec))
                 .hasMessageContaining("the bean has no sharedDataSource");
+    }
+
+    @Test
+    void sendersRequireTheirDatasourceByDefault() {
+        System.setProperty(SharingSettings.PROPERTY, SlotDatabase.NAME);
+        try {
+            assertThat(SharingSettings.ofSenders()).contains(new SharingSettings(SlotDatabase.NAME, true));
+        } finally {
+            System.clearProperty(SharingSettings.PROPERTY);
+        }
     }
 
     @Test
@@ -159,12 +172,11 @@ final class SharedDataSourceTest {
                 .isEmpty();
     }
 
-    private static RepriseActivationSpec requiring(String dataSource) {
+    private static RepriseActivationSpec sharing(String dataSource) {
         RepriseActivationSpec spec = new RepriseActivationSpec();
         spec.setVpn(VPN);
         spec.setDestination("q");
         spec.setSharedDataSource(dataSource);
-        spec.setSharedDataSourceRequired("true");
         return spec;
     }
 
@@ -223,9 +235,9 @@ final class SharedDataSourceTest {
         table.row(
                 "`" + SharingSettings.REQUIRED_PROPERTY + "`",
                 "`true`, `false`",
-                "`false`",
+                "`true`",
                 "Whether beans wait and senders roll back [while their shared datasource is unusable](../shared-transactions.md#if-the-datasource-is-unusable),"
-                        + " instead of committing without it. Recommended.");
+                        + " instead of committing without it.");
 
         CheckedInDocument.named("reference/system-properties.md").assertSectionEquals("Shared transactions", table);
     }

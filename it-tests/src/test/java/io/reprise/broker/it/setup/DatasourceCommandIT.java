@@ -134,7 +134,6 @@ class DatasourceCommandIT {
         assertThat(server.configuration())
                 .contains(
                         "<max-pool-size>7</max-pool-size>",
-                        "<property name=\"reprise.sharedDataSourceRequired\" value=\"true\"/>",
                         "<property name=\"reprise.sharedDataSource\" value=\"java:/Old\"/>");
     }
 

@@ -14,8 +14,7 @@ import javax.sql.DataSource;
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destination", propertyValue = "shop-agroal"),
             @ActivationConfigProperty(propertyName = "autoCreate", propertyValue = "true"),
-            @ActivationConfigProperty(propertyName = "sharedDataSource", propertyValue = Shop.AGROAL),
-            @ActivationConfigProperty(propertyName = "sharedDataSourceRequired", propertyValue = "true")
+            @ActivationConfigProperty(propertyName = "sharedDataSource", propertyValue = Shop.AGROAL)
         })
 public class AgroalBean implements MessageListener {
     @Resource(lookup = Shop.AGROAL)

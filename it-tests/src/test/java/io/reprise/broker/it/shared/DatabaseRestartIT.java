@@ -109,8 +109,7 @@ class DatabaseRestartIT {
                         name,
                         RestartBean.class.getName(),
                         PROPERTY.formatted("destination", name)
-                                + PROPERTY.formatted("sharedDataSource", "java:jboss/datasources/" + name)
-                                + PROPERTY.formatted("sharedDataSourceRequired", true)))
+                                + PROPERTY.formatted("sharedDataSource", "java:jboss/datasources/" + name)))
                 .collect(Collectors.joining("", "<enterprise-beans>", "</enterprise-beans>"));
         String descriptor =
                 "<ejb-jar xmlns='https://jakarta.ee/xml/ns/jakartaee' version='4.0'>" + beans + "</ejb-jar>";

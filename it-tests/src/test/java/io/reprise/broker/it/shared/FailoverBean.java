@@ -14,8 +14,7 @@ import javax.sql.DataSource;
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destination", propertyValue = "shop-failover"),
             @ActivationConfigProperty(propertyName = "autoCreate", propertyValue = "true"),
-            @ActivationConfigProperty(propertyName = "sharedDataSource", propertyValue = Shop.FAILOVER),
-            @ActivationConfigProperty(propertyName = "sharedDataSourceRequired", propertyValue = "true")
+            @ActivationConfigProperty(propertyName = "sharedDataSource", propertyValue = Shop.FAILOVER)
         })
 public class FailoverBean implements MessageListener {
     @Resource(lookup = Shop.FAILOVER)

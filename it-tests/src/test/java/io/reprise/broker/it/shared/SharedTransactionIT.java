@@ -276,7 +276,7 @@ class SharedTransactionIT {
     }
 
     @Test
-    void aDatasourceWithoutTheGrantRaisesAnAlarmAndUsesXa() {
+    void anOptionalDatasourceWithoutTheGrantRaisesAnAlarmAndUsesXa() {
         awaitUnusable(Shop.UNGRANTED);
 
         process("shop-ungranted", "any");
@@ -286,7 +286,7 @@ class SharedTransactionIT {
     }
 
     @Test
-    void aBeanThatRequiresItsDatasourceWaitsWhileTheGrantIsMissing() {
+    void aBeanWaitsWhileTheGrantIsMissing() {
         execute("REVOKE EXECUTE ON reprise.* FROM failover");
         try {
             client().sendToQueue("shop-failover", "waits");

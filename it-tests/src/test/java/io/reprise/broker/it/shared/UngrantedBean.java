@@ -12,7 +12,8 @@ import javax.sql.DataSource;
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destination", propertyValue = "shop-ungranted"),
             @ActivationConfigProperty(propertyName = "autoCreate", propertyValue = "true"),
-            @ActivationConfigProperty(propertyName = "sharedDataSource", propertyValue = Shop.UNGRANTED)
+            @ActivationConfigProperty(propertyName = "sharedDataSource", propertyValue = Shop.UNGRANTED),
+            @ActivationConfigProperty(propertyName = "sharedDataSourceRequired", propertyValue = "false")
         })
 public class UngrantedBean implements MessageListener {
     @Resource(lookup = Shop.UNGRANTED)

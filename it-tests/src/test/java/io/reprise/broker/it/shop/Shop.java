@@ -265,11 +265,7 @@ public final class Shop implements AutoCloseable {
         return settings.withConfiguration(settings.configuration().with(datasource))
                 .withProperties(
                         shared
-                                ? Map.of(
-                                        "reprise.sharedDataSource",
-                                        DATASOURCE,
-                                        "reprise.sharedDataSourceRequired",
-                                        "true")
+                                ? Map.of("reprise.sharedDataSource", DATASOURCE)
                                 : Map.of());
     }
 

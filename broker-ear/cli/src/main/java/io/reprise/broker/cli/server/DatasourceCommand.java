@@ -232,9 +232,6 @@ public final class DatasourceCommand implements Runnable {
                     + ". Use --shared, and name this datasource in its beans.");
         }
         plan.setProperty(SHARED, boundName);
-        if (state.property(SHARED + "Required").isEmpty()) {
-            plan.setProperty(SHARED + "Required", "true");
-        }
     }
 
     private void apply(DatasourcePlan plan, ConfiguredDatasource datasource, ApplicationDatabase database)

@@ -14,8 +14,7 @@ record ProductionProperty(String name, String value) {
     static final List<ProductionProperty> OF_BROKER = List.of(
             new ProductionProperty("reprise.maxSequentialDeliveryFailures", "5"),
             new ProductionProperty("reprise.failurePauseInterval", "PT1S"),
-            OUTAGE_EXCEPTIONS,
-            new ProductionProperty("reprise.sharedDataSourceRequired", "true"));
+            OUTAGE_EXCEPTIONS);
 
     /** A plain value in the configuration would override the operator's {@code -D}, which the installer cannot see. */
     String expression() {

@@ -26,9 +26,6 @@ public enum AdviceCode {
     SWITCHOVER_UNPROTECTED(
             "Stop the application for a switchover, or use MariaDB Connector/J in the datasources subsystem.",
             "backup.md#xa-transactions-in-a-switchover"),
-    SHARED_DATASOURCE_OPTIONAL(
-            "Run 'reprise server install --production', or set sharedDataSourceRequired to true.",
-            "shared-transactions.md#if-the-datasource-is-unusable"),
     DATASOURCE_TOO_SMALL(
             "Size the datasource for the sum of its beans' maxSession, with 'reprise server datasource NAME --pool-size COUNT'.",
             "jakarta-messaging.md#slow-beans"),

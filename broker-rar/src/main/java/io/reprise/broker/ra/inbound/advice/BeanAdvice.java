@@ -17,10 +17,8 @@ import io.reprise.broker.ra.inbound.settings.ActivationProperty;
 import io.reprise.broker.ra.inbound.settings.ActivationSettings;
 import io.reprise.broker.ra.inbound.settings.ExceptionNames;
 import io.reprise.broker.ra.server.ServerServices;
-import io.reprise.broker.ra.shared.SharingSettings;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** The items of the production checklist that concern the settings of this server's beans. Thread-safe. */
 public final class BeanAdvice {
@@ -37,7 +35,7 @@ public final class BeanAdvice {
     public static void register(BrokerSpi broker) {
         BeanAdvice advice = new BeanAdvice(broker);
         Checklist checklist = Checklist.of(broker);
-        checklist.register("defaults of beans", advice::checkDefaults);
+        checklist.register("defaults of beans", advice::checkExceptionNames);
         checklist.registerForVpn("beans", advice::check);
         if (ServerServices.isInServer()) {
             checklist.registerForVpn("declared queues", new DeclarationAdvice(broker));
@@ -51,13 +49,6 @@ public final class BeanAdvice {
         return broker.shared(Activations.class, Activations::new).ofType(EndpointActivation.class).stream()
                 .map(EndpointActivation::profile)
                 .toList();
-    }
-
-    /** These settings can come from the server, and name another team's datasource or classes. */
-    private void checkDefaults(String vpn, Report report) {
-        checkSharing("senders", SharingSettings.ofSenders(), report);
-        beansWithRedelivery(vpn).forEach(bean -> checkSharing(bean.className(), bean.sharing(), report));
-        checkExceptionNames(vpn, report);
     }
 
     private void check(String vpn, Report report) {
@@ -99,14 +90,6 @@ public final class BeanAdvice {
                     "It receives from VPN '" + vpn + "', but has sent to VPN 'default'. Its own VPN's factory is "
                             + VpnFactoryNames.of(vpn) + ".");
         }
-    }
-
-    private static void checkSharing(String subject, Optional<SharingSettings> sharing, Report report) {
-        sharing.filter(settings -> !settings.required())
-                .ifPresent(settings -> report.add(
-                        AdviceCode.SHARED_DATASOURCE_OPTIONAL,
-                        subject,
-                        "Rows and messages commit separately while " + settings.jndiName() + " is unusable."));
     }
 
     private static void checkOutages(BeanProfile bean, Report report) {

@@ -143,7 +143,7 @@ public enum ActivationProperty {
     SHARED_DATA_SOURCE_REQUIRED(
             "sharedDataSourceRequired",
             flag().defaultIs("the system property `reprise.sharedDataSourceRequired`"),
-            "Whether the bean [waits while its shared datasource is unusable](../shared-transactions.md#if-the-datasource-is-unusable), instead of committing without it. Recommended.",
+            "Whether the bean [waits while its shared datasource is unusable](../shared-transactions.md#if-the-datasource-is-unusable), instead of committing without it.",
             "sharedDatasourceRequired"),
     STOP_TIMEOUT(
             "stopTimeout",

@@ -35,8 +35,7 @@ final class DataSourceSharing {
     /** Call this before the application is deployed. */
     void shareAs(String jndiName) {
         if (configuredByUser) {
-            throw new ExtensionConfigurationException("@SharedDataSource sets " + PROPERTY + " and " + PROPERTY
-                    + "Required. Remove them from the server's JVM options");
+            throw new ExtensionConfigurationException("@SharedDataSource sets " + PROPERTY + ". Remove it from the server's JVM options");
         }
         try {
             add(
@@ -49,10 +48,9 @@ final class DataSourceSharing {
                     e);
         }
         setProperty(PROPERTY, jndiName);
-        setProperty(PROPERTY + "Required", "true");
     }
 
-    /** Removes the alias and the system properties. */
+    /** Removes the alias and the system property. */
     void revert() {
         while (!added.isEmpty()) {
             ModelNode remove = Operations.createRemoveOperation(added.pop());
