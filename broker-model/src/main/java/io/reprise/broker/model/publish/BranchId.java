@@ -57,6 +57,11 @@ public final class BranchId implements Xid {
                 "a decimal format id, a hexadecimal global id and a hexadecimal qualifier, as in 131077:0a1b:01");
     }
 
+    /** Returns whether both branches belong to the same global transaction. */
+    public boolean isInTransactionOf(BranchId other) {
+        return formatId == other.formatId && Arrays.equals(globalTransactionId, other.globalTransactionId);
+    }
+
     /** Returns the transaction node identifier that WildFly appends to the global id; empty for other transaction managers. */
     public Optional<String> transactionNode() {
         int length = globalTransactionId.length - NARAYANA_UID_BYTES;

@@ -1,8 +1,6 @@
 package io.reprise.broker.ra.decision;
 
 import io.reprise.broker.model.publish.BranchId;
-import io.reprise.broker.ra.server.ForeignBranch;
-import io.reprise.broker.ra.xa.OverlappedPrepare;
 import io.reprise.broker.ra.xa.XaFailure;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -17,20 +15,16 @@ import org.jspecify.annotations.Nullable;
  * <p>Suppose that a bean's connection breaks during {@code XA COMMIT}, and MariaDB has not noticed. It then tells recovery that it does not know
  * the branch, because the old session owns it. Narayana deletes the transaction's record, and later rolls the branch back as an orphan. It keeps
  * the record while another participant is unfinished. This resource is that participant: it commits last, and fails if another one has failed.
- *
- * <p>It also votes last, and so confirms a sender's {@link OverlappedPrepare}.
  */
 final class DecisionKeeper implements XAResource {
     private final CommitNote note;
     private final BooleanSupplier anotherFailed;
-    private final @Nullable OverlappedPrepare overlap;
     private volatile @Nullable BranchId prepared;
     private volatile boolean refused;
 
-    DecisionKeeper(CommitNote note, BooleanSupplier anotherFailed, @Nullable OverlappedPrepare overlap) {
+    DecisionKeeper(CommitNote note, BooleanSupplier anotherFailed) {
         this.note = note;
         this.anotherFailed = anotherFailed;
-        this.overlap = overlap;
     }
 
     CommitNote note() {
@@ -47,10 +41,7 @@ final class DecisionKeeper implements XAResource {
     }
 
     @Override
-    public int prepare(Xid xid) throws XAException {
-        if (overlap != null) {
-            overlap.confirm();
-        }
+    public int prepare(Xid xid) {
         prepared = BranchId.of(xid);
         return XA_OK;
     }
@@ -72,13 +63,8 @@ final class DecisionKeeper implements XAResource {
         prepared = null;
     }
 
-    /** A resource that joins another's branch gets no vote, and so could confirm nothing. */
     @Override
-    public void start(Xid xid, int flags) {
-        if (overlap != null && flags == TMNOFLAGS) {
-            overlap.allowBeside(note.branches().stream().map(ForeignBranch::xid).toList());
-        }
-    }
+    public void start(Xid xid, int flags) {}
 
     @Override
     public void end(Xid xid, int flags) {}

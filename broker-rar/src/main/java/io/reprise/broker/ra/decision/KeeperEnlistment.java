@@ -31,7 +31,6 @@ final class KeeperEnlistment implements Synchronization {
     private final ServerTransactions transactions;
     private final Set<DecisionKeeper> running;
     private final ServerCommits.Registry engine;
-    private final boolean overlaps;
     private int deferrals;
     private volatile @Nullable DecisionKeeper keeper;
 
@@ -41,14 +40,12 @@ final class KeeperEnlistment implements Synchronization {
             String vpnName,
             ServerTransactions transactions,
             Set<DecisionKeeper> running,
-            ServerCommits.Registry engine,
-            boolean overlaps) {
+            ServerCommits.Registry engine) {
         this.branch = branch;
         this.vpnName = vpnName;
         this.transactions = transactions;
         this.running = running;
         this.engine = engine;
-        this.overlaps = overlaps;
     }
 
     /** Stays behind JPA's flush and the broker's other synchronizations, so that the keeper commits last [WILDFLY.md 46, 66]. */
@@ -81,8 +78,7 @@ final class KeeperEnlistment implements Synchronization {
                 EndpointDelivery.commonEndpointName(branch.unit().acknowledgements()));
         DecisionKeeper added = new DecisionKeeper(
                 note,
-                () -> failures.getAsInt() > ownFailures(),
-                overlaps ? branch.overlappedPrepare().orElse(null) : null);
+                () -> failures.getAsInt() > ownFailures());
         keeper = added;
         running.add(added);
         engine.announce(vpnName);

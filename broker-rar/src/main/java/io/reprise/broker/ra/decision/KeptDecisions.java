@@ -10,10 +10,12 @@ import io.reprise.broker.ra.environment.ServerTransactions;
 import io.reprise.broker.ra.environment.XaOverlap;
 import io.reprise.broker.ra.server.ForeignBranch;
 import io.reprise.broker.ra.server.LoggedTransaction;
+import io.reprise.broker.ra.server.NamedResource;
 import io.reprise.broker.ra.server.NarayanaLog;
 import io.reprise.broker.ra.server.NarayanaRecovery;
 import io.reprise.broker.ra.xa.Branch;
 import io.reprise.broker.ra.xa.DecisionHost;
+import io.reprise.broker.ra.xa.OverlapHost;
 import io.reprise.broker.ra.xa.XaFailure;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,17 +51,18 @@ public final class KeptDecisions implements DecisionHost, ServerCommits.Local {
     private final NarayanaLog log;
     private final Registry engine;
     private final LeftRecords records;
-    private final boolean overlaps = XaOverlap.ENABLED.read();
+    private final Optional<OverlapHost> overlapHost;
     private final Set<DecisionKeeper> running = ConcurrentHashMap.newKeySet();
 
-    /** The branches that the broker has committed in recovery's place, for as long as their transactions have a record. */
-    private final Set<BranchId> committed = ConcurrentHashMap.newKeySet();
+    /** The branches that the broker has committed in recovery's place, or that were never prepared, while their transactions run or have a record. */
+    private final Set<BranchId> finished = ConcurrentHashMap.newKeySet();
 
     /** What each keeper waited for at the last recovery scan, for as long as its transaction has a record. */
     private final Map<BranchId, String> lastAwaited = new ConcurrentHashMap<>();
 
     public KeptDecisions(ServerTransactions transactions, NarayanaLog log, Registry engine) {
         this.transactions = transactions;
+        this.overlapHost = Optional.ofNullable(XaOverlap.of(transactions));
         this.log = log;
         this.engine = engine;
         this.records = new LeftRecords(log);
@@ -67,7 +70,12 @@ public final class KeptDecisions implements DecisionHost, ServerCommits.Local {
 
     @Override
     public void branchBegan(Branch branch, String vpnName) {
-        transactions.register(new KeeperEnlistment(branch, vpnName, transactions, running, engine, overlaps));
+        transactions.register(new KeeperEnlistment(branch, vpnName, transactions, running, engine));
+    }
+
+    @Override
+    public Optional<OverlapHost> overlapHost() {
+        return overlapHost;
     }
 
     @Override
@@ -81,9 +89,25 @@ public final class KeptDecisions implements DecisionHost, ServerCommits.Local {
     /** The running transactions come first, so that one that ends meanwhile is found in the log. */
     @Override
     public List<BranchId> recover() throws XAException {
-        Set<BranchId> keepers = refusing();
-        readLog().forEach(record -> keepers.addAll(CommitNote.allIn(record).keySet()));
-        return List.copyOf(keepers);
+        Set<BranchId> listed = refusing();
+        for (LoggedTransaction record : readLog()) {
+            listed.addAll(CommitNote.allIn(record).keySet());
+            listed.addAll(ofOtherFactories(record));
+        }
+        return List.copyOf(listed);
+    }
+
+    /**
+     * Recovery completes a branch that the broker does not have only if it scans the factory that the record names. It never scans one that an
+     * application defines [WILDFLY.md 97], so such a branch must be listed, and its commit answered as unknown.
+     */
+    private static List<BranchId> ofOtherFactories(LoggedTransaction record) {
+        return record.participants().stream()
+                .filter(each -> !record.heuristic()
+                        && each.product().startsWith(NamedResource.PRODUCT)
+                        && !each.jndiName().equals(ServerTransactions.RECOVERY_JNDI_NAME))
+                .map(LoggedTransaction.Participant::xid)
+                .toList();
     }
 
     private Set<BranchId> refusing() {

@@ -11,17 +11,17 @@ import jakarta.transaction.TransactionManager;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
-/** Enlists the second resource of a bean's two-phase commit in the server's transaction [LOG.md L47]. Thread-safe. */
-public record XaOverlap(ServerTransactions transactions, TransactionManager manager) implements OverlapHost {
+/** Enlists the second resource of a two-phase commit in the server's transaction [LOG.md L47]. Thread-safe. */
+public record XaOverlap(ServerTransactions transactions, TransactionManager manager, boolean startsEarly) implements OverlapHost {
     public static final BooleanProperty ENABLED = new BooleanProperty("reprise.overlapXa", true);
 
     private static final System.Logger LOG = SafeLogger.of(XaOverlap.class);
 
-    /** Returns null if the setting is off, or the server has no known transaction manager or no names for its resources. */
-    public static @Nullable XaOverlap ifEnabled(ServerTransactions transactions) {
+    /** Returns null if the server has no known transaction manager or no names for its resources. */
+    public static @Nullable XaOverlap of(ServerTransactions transactions) {
         TransactionManager manager = transactions.manager();
-        return manager != null && ServerTransactions.SUPPORTS_RESOURCE_NAMES && ENABLED.read()
-                ? new XaOverlap(transactions, manager)
+        return manager != null && ServerTransactions.SUPPORTS_RESOURCE_NAMES
+                ? new XaOverlap(transactions, manager, ENABLED.read())
                 : null;
     }
 

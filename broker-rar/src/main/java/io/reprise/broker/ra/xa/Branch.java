@@ -27,7 +27,7 @@ public final class Branch {
     private final List<BranchParticipant> participants = new ArrayList<>(2);
     private final List<BranchParticipant> associated = new ArrayList<>(2);
     private volatile BranchName id;
-    private volatile Optional<OverlappedPrepare> overlappedPrepare = Optional.empty();
+    private volatile Optional<OverlappedCommit> secondResource = Optional.empty();
     private volatile Optional<String> unfinishedCommit = Optional.empty();
     private @Nullable PendingOutcome startedStep;
     private BranchState state = BranchState.ACTIVE;
@@ -60,13 +60,12 @@ public final class Branch {
         return true;
     }
 
-    /** Returns empty if the branch has an {@link OverlappedCommit} instead. */
-    public Optional<OverlappedPrepare> overlappedPrepare() {
-        return overlappedPrepare;
+    Optional<OverlappedCommit> secondResource() {
+        return secondResource;
     }
 
-    void setOverlappedPrepare(OverlappedPrepare overlap) {
-        overlappedPrepare = Optional.of(overlap);
+    void setSecondResource(OverlappedCommit resource) {
+        secondResource = Optional.of(resource);
     }
 
     OnePhaseCommits onePhaseCommits() {

@@ -68,25 +68,11 @@ record BranchCompleter(VpnAccess access, boolean waitsInOutage) {
         throw XaFailure.of(rejected ? XAException.XA_RBROLLBACK : XAException.XAER_RMFAIL, branch.id(), outcome);
     }
 
-    /** Starts the prepare of an active branch. {@link #prepare} or {@link #confirmPrepare} reports the outcome. */
+    /** Starts the prepare of an active branch. {@link #prepare} reports the outcome. */
     void startPrepare(Branch branch, Xid xid) {
         if (branch.beginJointCommit() && branch.beginDecision(Set.of(BranchState.ACTIVE)) == BranchState.ACTIVE) {
             branch.leaveStarted(BranchState.PREPARING, submitToEngine(vpn -> vpn.submitPrepare(xid, branch.unit())));
         }
-    }
-
-    /** Awaits a started prepare for another resource. A failure is kept for the rollback, which the branch's own resource still gets. */
-    void confirmPrepare(Branch branch) throws XAException {
-        begin(branch, Set.of(BranchState.PREPARING));
-        CommitOutcome outcome = Objects.requireNonNull(branch.takeStartedStep()).await();
-        LOG.log(Level.DEBUG, "branch {0} prepare: {1}", branch.id(), outcome);
-        if (outcome instanceof Stored) {
-            branch.leaveInDoubt(BranchState.PREPARED);
-            return;
-        }
-        branch.leaveStarted(BranchState.PREPARING, PendingOutcome.of(outcome));
-        int code = outcome instanceof Rejected ? XAException.XA_RBROLLBACK : XAException.XAER_RMFAIL;
-        throw XaFailure.of(code, branch.id(), outcome);
     }
 
     /** Starts the commit of a prepared branch. {@link #commitPrepared} reports the outcome. */

@@ -70,7 +70,7 @@ public final class BranchRegistry implements DatabaseBranches {
     public void preparing(Xid xid) {
         BranchId other = BranchId.of(xid);
         for (Branch branch : branches.values()) {
-            branch.overlappedPrepare().ifPresent(overlap -> overlap.startBeside(other));
+            branch.secondResource().ifPresent(second -> second.startPrepareBeside(other));
         }
     }
 

@@ -6,7 +6,7 @@ public enum BranchState {
     ROLLBACK_ONLY,
     /** A prepare, commit or rollback is in progress in the engine, and no other may start. */
     DECIDING,
-    /** The prepare was started, and the branch has yet to act on its outcome; see {@link OverlappedCommit} and {@link OverlappedPrepare}. */
+    /** The prepare was started, and the branch has yet to act on its outcome; see {@link OverlappedCommit}. */
     PREPARING,
     /** Durably prepared, and waiting for the transaction manager to commit or roll back. */
     PREPARED,

@@ -3,6 +3,7 @@ package io.reprise.broker.ra.xa;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.spi.management.ServerCommits;
 import java.util.List;
+import java.util.Optional;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.Xid;
 
@@ -10,6 +11,9 @@ import javax.transaction.xa.Xid;
 public interface DecisionHost {
     /** Called on the transaction's thread, if there is one. */
     void branchBegan(Branch branch, String vpnName);
+
+    /** Returns what enlists a sender's second resource; empty if the server cannot recover one. */
+    Optional<OverlapHost> overlapHost();
 
     /** Returns the further branches, which recovery would take for complete if the broker did not list them. */
     List<BranchId> recover() throws XAException;

@@ -8,9 +8,15 @@ import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A second resource for a bean's branch, which lets the broker write while the other resources prepare or commit [LOG.md L47]. The branch is
- * stored under this resource's Xid, and only this resource reports outcomes. The bean's own resource merely starts each step early, so the two
- * may be called in any order, or concurrently.
+ * A second resource for a branch, which the transaction manager calls after the databases [LOG.md L47]. The branch is stored under this
+ * resource's Xid, and only this resource reports outcomes. The first resource merely starts a step early, so the two may be called in any order,
+ * or concurrently.
+ *
+ * <ol>
+ *   <li>The prepare starts with that of the first resource or of a database, whichever comes first.
+ *   <li>A commit that only acknowledges starts with that of the first resource.
+ *   <li>A commit that sends waits for this resource's turn, so that a consumer finds the rows that were written with its message.
+ * </ol>
  */
 final class OverlappedCommit implements XAResource, Synchronization {
     private final Branch branch;
@@ -34,9 +40,13 @@ final class OverlappedCommit implements XAResource, Synchronization {
         if (deferrals++ < SharedCommit.DEFERRALS && host.register(this)) {
             return;
         }
-        if (branch.state() == BranchState.ACTIVE && !branch.unit().isEmpty()) {
+        if (branch.state() == BranchState.ACTIVE && !branch.unit().isEmpty() && (host.startsEarly() || sends())) {
             host.enlistAfterOtherBranches(this);
         }
+    }
+
+    private boolean sends() {
+        return !branch.unit().publishes().isEmpty();
     }
 
     @Override
@@ -47,22 +57,32 @@ final class OverlappedCommit implements XAResource, Synchronization {
         return storedXid != null && branch.enlistedId().id().equals(BranchId.of(enlistedXid));
     }
 
+    /** Starts the prepare if the other branch belongs to the same transaction, and no session can add to the work any more. */
+    void startPrepareBeside(BranchId other) {
+        if (branch.enlistedId().id().isInTransactionOf(other) && !branch.isAssociated()) {
+            startPrepare();
+        }
+    }
+
     synchronized void startPrepare() {
-        if (storedXid != null) {
+        if (storedXid != null && host.startsEarly()) {
             completer.startPrepare(branch, storedXid);
         }
     }
 
     synchronized void startCommit() {
-        if (storedXid != null && !commitAwaited) {
+        if (storedXid != null && host.startsEarly() && !sends() && !commitAwaited) {
             completer.startCommit(branch, storedXid);
         }
     }
 
-    /** A datasource with {@code same-rm-override} makes this join its branch. It then gets no further call, and must not take over. */
+    /**
+     * A datasource with {@code same-rm-override} makes this join its branch. It then gets no further call, and must not take over. Nor must it take
+     * over a branch that an application drives itself, beside the thread's transaction.
+     */
     @Override
     public void start(Xid xid, int flags) throws XAException {
-        if (flags != TMNOFLAGS) {
+        if (flags != TMNOFLAGS || !branch.enlistedId().id().isInTransactionOf(BranchId.of(xid))) {
             return;
         }
         if (!branch.storeAs(xid)) {
@@ -76,10 +96,10 @@ final class OverlappedCommit implements XAResource, Synchronization {
 
     @Override
     public synchronized int prepare(Xid xid) throws XAException {
-        return completer.prepare(branch, xid);
+        return storedXid == null ? XA_RDONLY : completer.prepare(branch, xid);
     }
 
-    /** There is no one-phase commit, because the bean's resource never votes read-only. */
+    /** There is no one-phase commit, because the first resource never votes read-only. */
     @Override
     public synchronized void commit(Xid xid, boolean onePhase) throws XAException {
         commitAwaited = true;
@@ -88,7 +108,7 @@ final class OverlappedCommit implements XAResource, Synchronization {
 
     @Override
     public synchronized void rollback(Xid xid) throws XAException {
-        if (!branch.state().isFinal()) {
+        if (storedXid != null && !branch.state().isFinal()) {
             completer.rollback(branch, xid);
         }
     }

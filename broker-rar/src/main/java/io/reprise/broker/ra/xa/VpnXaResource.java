@@ -3,9 +3,10 @@ package io.reprise.broker.ra.xa;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.ra.server.WrappedResources;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
@@ -36,7 +37,7 @@ public final class VpnXaResource implements XAResource {
     private volatile @Nullable BranchRegistry registry;
     private volatile Duration timeout = DEFAULT_TIMEOUT;
 
-    /** Belongs to the latest branch. A bean's session has one transaction at a time. */
+    /** Belongs to the latest branch, which the registry forgets if that resource is called first. */
     private volatile @Nullable OverlappedCommit overlapped;
 
     private VpnXaResource(
@@ -63,7 +64,7 @@ public final class VpnXaResource implements XAResource {
         return new VpnXaResource(access, participant, slotWriter, null);
     }
 
-    /** @param overlapHost null if a two-phase commit waits for each of the broker's writes before it calls the next resource */
+    /** @param overlapHost null to use that of the registry's {@link DecisionHost}, as a sender does */
     public static VpnXaResource ofBean(
             VpnAccess access,
             BranchParticipant participant,
@@ -115,9 +116,7 @@ public final class VpnXaResource implements XAResource {
             successor.startPrepare();
             return XA_OK;
         }
-        Branch branch = require(xid);
-        Optional<OverlappedPrepare> overlap = branch.overlappedPrepare();
-        return overlap.isPresent() ? overlap.get().prepare(xid) : completer.prepare(branch, xid);
+        return completer.prepare(require(xid), xid);
     }
 
     @Override
@@ -162,7 +161,7 @@ public final class VpnXaResource implements XAResource {
             return new Xid[0];
         }
         recovering = true;
-        List<Xid> listed = new ArrayList<>(List.of(scannedBranches.list()));
+        Set<Xid> listed = new LinkedHashSet<>(List.of(scannedBranches.list()));
         Optional<DecisionHost> decisions = registry().decisions();
         if (participant != null && decisions.isPresent()) {
             listed.addAll(decisions.get().recover());
@@ -177,9 +176,10 @@ public final class VpnXaResource implements XAResource {
         }
     }
 
-    private @Nullable OverlappedCommit successorOf(Xid xid) {
-        OverlappedCommit latest = overlapped;
-        return latest != null && latest.hasTakenOver(xid) ? latest : null;
+    private @Nullable OverlappedCommit successorOf(Xid xid) throws XAException {
+        Branch branch = find(xid);
+        OverlappedCommit second = branch == null ? overlapped : branch.secondResource().orElse(null);
+        return second != null && second.hasTakenOver(xid) ? second : null;
     }
 
     private BranchCompleter secondPhase() {
@@ -260,18 +260,28 @@ public final class VpnXaResource implements XAResource {
                 registry().forget(branch);
             }
         }
-        if (slotWriter != null && !(xid instanceof LocalXid)) {
+        if (!(xid instanceof LocalXid)) {
+            watchCompletion(branch);
+        }
+    }
+
+    /** Registers the synchronizations in the order in which they must run. */
+    private void watchCompletion(Branch branch) throws XAException {
+        if (slotWriter != null) {
             SharedCommit.watch(branch, access, slotWriter);
         }
-        if (overlapHost != null) {
-            OverlappedCommit next = new OverlappedCommit(branch, access, overlapHost);
-            overlapped = overlapHost.register(next) ? next : null;
-        } else {
-            branch.setOverlappedPrepare(new OverlappedPrepare(branch, completer));
+        Optional<DecisionHost> decisions = registry().decisions();
+        OverlapHost host = overlapHost != null
+                ? overlapHost
+                : decisions.flatMap(DecisionHost::overlapHost).orElse(null);
+        if (host != null) {
+            OverlappedCommit second = new OverlappedCommit(branch, access, host);
+            if (host.register(second)) {
+                branch.setSecondResource(second);
+                overlapped = second;
+            }
         }
-        if (!(xid instanceof LocalXid)) {
-            registry().decisions().ifPresent(host -> host.branchBegan(branch, access.name()));
-        }
+        decisions.ifPresent(keeper -> keeper.branchBegan(branch, access.name()));
     }
 
     private void join(Branch branch, Xid xid) throws XAException {

@@ -4,7 +4,9 @@ import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.spi.management.ServerCommits.Unfinished;
 import io.reprise.broker.ra.xa.Branch;
 import io.reprise.broker.ra.xa.DecisionHost;
+import io.reprise.broker.ra.xa.OverlapHost;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javax.transaction.xa.Xid;
 
@@ -13,6 +15,11 @@ record ScriptedLog(List<Unfinished> commits, Consumer<Branch> onBegin) implement
     @Override
     public void branchBegan(Branch branch, String vpnName) {
         onBegin.accept(branch);
+    }
+
+    @Override
+    public Optional<OverlapHost> overlapHost() {
+        return Optional.empty();
     }
 
     @Override

@@ -14,6 +14,10 @@ public final class FailingBranches {
     private FailingBranches() {}
 
     public static LoggedTransaction.Participant enlist(AtomicAction transaction, String name, int errorCode) {
+        return enlist(transaction, "Database", name, errorCode);
+    }
+
+    public static LoggedTransaction.Participant enlist(AtomicAction transaction, String product, String name, int errorCode) {
         Xid xid = new XidImple(transaction.get_uid(), true, 0);
         XAResource failing = (XAResource) Proxy.newProxyInstance(
                 XAResource.class.getClassLoader(),
@@ -24,9 +28,9 @@ public final class FailingBranches {
                     default -> throw new XAException(errorCode);
                 });
         XAResourceRecord record = new XAResourceRecord(null, new NamedResource(failing, name), xid, null);
-        record.setProductName("Database");
+        record.setProductName(product);
         record.setJndiName(name);
         transaction.add(record);
-        return new LoggedTransaction.Participant(BranchId.of(xid), "Database", "", name);
+        return new LoggedTransaction.Participant(BranchId.of(xid), product, "", name);
     }
 }

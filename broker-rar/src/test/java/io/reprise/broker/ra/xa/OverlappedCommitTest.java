@@ -4,8 +4,13 @@ import static io.reprise.broker.model.testing.Waits.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.vpn.TestVpn;
+import io.reprise.broker.model.delivery.BindRequest;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.publish.CommitOutcome;
+import io.reprise.broker.model.spi.consumer.ConsumerFlow;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.environment.XaOverlap;
 import io.reprise.broker.ra.fake.FixedAccess;
 import io.reprise.broker.ra.fake.ForeignResource;
@@ -21,6 +26,7 @@ import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
@@ -73,6 +79,8 @@ class OverlappedCommitTest {
     private final List<String> steps = new ArrayList<>();
     private final Database database = new Database();
     private Runnable afterEnlistment = () -> {};
+    private Runnable work = () -> bean.publish("x");
+    private boolean startsEarly = true;
 
     /** Records what the engine has done by each phase. */
     private class Database extends ForeignResource {
@@ -99,12 +107,13 @@ class OverlappedCommitTest {
     }
 
     @Test
-    void eachStepStartsBeforeTheDatabaseIsCalled() throws Exception {
+    void aRowIsCommittedBeforeItsMessage() throws Exception {
         beginWithDatabase(Order.BEAN_DATABASE_SECOND);
 
         manager.commit();
 
-        assertThat(steps).containsExactly("prepare after [prepare]", "commit after [prepare, commitPrepared]");
+        assertThat(steps).containsExactly("prepare after [prepare]", "commit after [prepare]");
+        assertCommitted();
     }
 
     @Test
@@ -292,18 +301,57 @@ class OverlappedCommitTest {
     }
 
     @Test
+    void aCommitThatOnlyAcknowledgesStartsBeforeThatOfTheDatabase() throws Exception {
+        work = this::acknowledge;
+        beginWithDatabase(Order.BEAN_DATABASE_SECOND);
+
+        manager.commit();
+
+        assertThat(steps).containsExactly("prepare after [prepare]", "commit after [prepare, commitPrepared]");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aCommitThatOnlyAcknowledgesIsAwaitedInAnyOrder(Order order) throws Exception {
+        work = this::acknowledge;
+        vpn.hold();
+        beginWithDatabase(order);
+
+        manager.commit();
+
+        assertCommitted();
+    }
+
+    @Test
+    void withoutTheOverlapARowIsStillCommittedBeforeItsMessage() throws Exception {
+        startsEarly = false;
+        beginWithDatabase(Order.BEAN_DATABASE_SECOND);
+
+        manager.commit();
+
+        assertThat(steps).containsExactly("prepare after []", "commit after [prepare]");
+        assertCommitted();
+    }
+
+    @Test
     void theSettingTurnsItOff() {
         String name = XaOverlap.ENABLED.name();
-        assertThat(XaOverlap.ifEnabled(TestTransactions.server())).isNotNull();
+        assertThat(XaOverlap.of(TestTransactions.server())).returns(true, XaOverlap::startsEarly);
         try {
             System.setProperty(name, " FALSE ");
-            assertThat(XaOverlap.ifEnabled(TestTransactions.server())).isNull();
+            assertThat(XaOverlap.of(TestTransactions.server())).returns(false, XaOverlap::startsEarly);
             System.setProperty(name, "0");
             assertThatThrownBy(XaOverlap.ENABLED::read)
                     .hasMessageContaining("reprise.overlapXa = '0'; allowed: true, false");
         } finally {
             System.clearProperty(name);
         }
+    }
+
+    private void acknowledge() {
+        vpn.put("q", "in");
+        ConsumerFlow flow = broker.spi().redelivery().bindFlow(Caller.application("default"), new BindRequest(EndpointKind.QUEUE, "q", "bean"));
+        Objects.requireNonNull(bean.branch()).unit().acknowledge(TestVpn.next(flow.openSession()));
     }
 
     private void assertOverlapped() {
@@ -332,11 +380,16 @@ class OverlappedCommitTest {
     }
 
     private Transaction begin(Order order) throws Exception {
-        XaOverlap server = new XaOverlap(TestTransactions.server(), manager);
+        XaOverlap server = new XaOverlap(TestTransactions.server(), manager, startsEarly);
         OverlapHost host = new OverlapHost() {
             @Override
             public boolean register(Synchronization synchronization) {
                 return server.register(synchronization);
+            }
+
+            @Override
+            public boolean startsEarly() {
+                return server.startsEarly();
             }
 
             @Override
@@ -352,7 +405,7 @@ class OverlappedCommitTest {
         };
         manager.begin();
         enlist(order.bean.of(VpnXaResource.ofBean(access, bean, null, host)));
-        bean.publish("x");
+        work.run();
         return manager.getTransaction();
     }
 

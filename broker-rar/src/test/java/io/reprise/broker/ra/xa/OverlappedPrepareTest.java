@@ -2,9 +2,12 @@ package io.reprise.broker.ra.xa;
 
 import static io.reprise.broker.model.testing.Waits.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.arjuna.ats.arjuna.AtomicAction;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.spi.management.ServerCommits;
 import io.reprise.broker.ra.decision.KeptDecisions;
@@ -14,12 +17,15 @@ import io.reprise.broker.ra.fake.ForeignResource;
 import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.ObservedVpn;
 import io.reprise.broker.ra.fake.TestTransactions;
+import io.reprise.broker.ra.server.FailingBranches;
+import io.reprise.broker.ra.server.LoggedTransaction;
 import io.reprise.broker.ra.server.NamedResource;
 import io.reprise.broker.ra.server.NarayanaLog;
 import io.reprise.broker.ra.server.RetriableXaResource;
 import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
 import java.time.Duration;
@@ -131,13 +137,36 @@ class OverlappedPrepareTest {
         assertCommitted();
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aRowIsCommittedBeforeItsMessage(Order order) throws Exception {
+        begin(order);
+
+        manager.commit();
+
+        assertThat(steps).containsExactly("prepare after [prepare]", "commit after [prepare]");
+        assertCommitted();
+    }
+
     @Test
-    void aRowThatWasInsertedFirstIsCommittedBeforeItsMessage() throws Exception {
-        begin(Order.INSERT_FIRST);
+    void aRowThatTheFlushInsertsIsCommittedBeforeItsMessage() throws Exception {
+        keepDecisions();
+        manager.begin();
+        send();
+        TestTransactions.server().register(new Synchronization() {
+            @Override
+            public void beforeCompletion() {
+                assertThatCode(OverlappedPrepareTest.this::insert).doesNotThrowAnyException();
+            }
+
+            @Override
+            public void afterCompletion(int status) {}
+        });
 
         manager.commit();
 
         assertThat(steps).endsWith("commit after [prepare]");
+        assertCommitted();
     }
 
     /** Narayana takes back its logged decision if the first resource reports a rollback. */
@@ -327,7 +356,7 @@ class OverlappedPrepareTest {
     }
 
     @Test
-    void waitsIfADatasourceHasSwallowedTheConfirmingResource() throws Exception {
+    void waitsIfADatasourceHasSwallowedTheSecondResource() throws Exception {
         vpn.hold();
         begin(Order.SEND_FIRST);
         database.claimsEveryResource = true;
@@ -338,17 +367,76 @@ class OverlappedPrepareTest {
         assertCommitted();
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void recoveryCompletesACommitThatWasNotConfirmed(Order order) throws Exception {
+        vpn.scriptAfter("prepare", UNKNOWN);
+        begin(order);
+        manager.commit();
+        assertThat(vpn.published()).isEmpty();
+
+        VpnXaResource recovery = VpnXaResource.forRecovery(access);
+        recovery.commit(recovery.recover(XAResource.TMSTARTRSCAN)[0], false);
+
+        assertThat(vpn.published()).hasSize(1);
+    }
+
     @Test
-    void waitsIfTheConfirmingResourceHasAlreadyVoted() throws Exception {
-        vpn.hold();
-        begin(Order.INSERT_FIRST);
-        enlist(new Database());
-        database.whilePreparing = branch().overlappedPrepare().orElseThrow()::confirm;
+    void aResourceCanBeginAnotherTransactionWhileItsFirstIsSuspended() throws Exception {
+        keepDecisions();
+        XAResource resource = VpnXaResource.of(access, sender);
+        manager.begin();
+        sendThrough(resource);
+        insert();
+        Transaction first = manager.suspend();
+        manager.begin();
+        sendThrough(resource);
+        manager.rollback();
+        manager.resume(first);
 
         manager.commit();
 
-        assertThat(steps).startsWith("prepare after []", "prepare after [prepare]");
+        assertThat(steps).endsWith("commit after [prepare]");
         assertCommitted();
+    }
+
+    @Test
+    void aBranchThatTheApplicationDrivesItselfStaysOutOfTheThreadsTransaction() throws Exception {
+        keepDecisions();
+        XAResource resource = VpnXaResource.of(access, sender);
+        Xid own = new BranchId(1, new byte[] {1}, new byte[] {1});
+        manager.begin();
+        insert();
+        enlist(new ForeignResource());
+        resource.start(own, XAResource.TMNOFLAGS);
+        sender.publish("x");
+        resource.end(own, XAResource.TMSUCCESS);
+
+        manager.commit();
+        resource.rollback(own);
+
+        assertThat(vpn.calls()).isEmpty();
+    }
+
+    /** As after a crash in the second phase. Nothing is stored under the first resource's Xid, and recovery does not scan its factory. */
+    @Test
+    void recoveryFindsTheFirstResourceOfAnApplicationsOwnFactory() throws Exception {
+        keepDecisions();
+        AtomicAction transaction = new AtomicAction();
+        transaction.begin();
+        FailingBranches.enlist(transaction, "java:/Shop", XAException.XAER_RMFAIL);
+        Xid first = FailingBranches.enlist(transaction, NamedResource.PRODUCT, "java:app/Own", XAException.XAER_RMFAIL)
+                .xid();
+        transaction.commit();
+        XAResource recovery = VpnXaResource.of(access, sender);
+
+        try {
+            assertThat(recovery.recover(XAResource.TMSTARTRSCAN)).contains(first);
+            assertThatThrownBy(() -> recovery.commit(first, false))
+                    .hasFieldOrPropertyWithValue("errorCode", XAException.XAER_NOTA);
+        } finally {
+            new NarayanaLog(getClass()::getClassLoader).delete(LoggedTransaction.idOf(first));
+        }
     }
 
     @Test
@@ -362,18 +450,19 @@ class OverlappedPrepareTest {
         assertThat(vpn.calls()).containsExactly("commit");
     }
 
-    @Test
-    void theSettingTurnsItOff() throws Exception {
+    @ParameterizedTest
+    @EnumSource
+    void withoutTheOverlapTheBrokerFollowsTheDatabaseInBothPhases(Order order) throws Exception {
         System.setProperty(XaOverlap.ENABLED.name(), "false");
         try {
-            begin(Order.INSERT_FIRST);
+            begin(order);
         } finally {
             System.clearProperty(XaOverlap.ENABLED.name());
         }
 
         manager.commit();
 
-        assertThat(steps).startsWith("prepare after []");
+        assertThat(steps).containsExactly("prepare after []", "commit after [prepare]");
         assertCommitted();
     }
 
@@ -423,9 +512,12 @@ class OverlappedPrepareTest {
         enlist(new NamedResource(new RetriableXaResource(database, null, registry), "java:/Shop", "MariaDB", "11"));
     }
 
-    /** WildFly's pool ends the association before the first phase. */
     private void send() throws Exception {
-        XAResource resource = VpnXaResource.of(access, sender);
+        sendThrough(VpnXaResource.of(access, sender));
+    }
+
+    /** WildFly's pool ends the association before the first phase. */
+    private void sendThrough(XAResource resource) throws Exception {
         enlist(resource);
         sender.publish("x");
         manager.getTransaction().delistResource(resource, XAResource.TMSUCCESS);

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A sender inserts rows and sends messages in a cluster of three, while faults hit each step of its {@link OverlappedPrepare}. The seed
+ * A sender inserts rows and sends messages in a cluster of three, while faults hit each step of its {@link OverlappedCommit}. The seed
  * fixes the transactions and the faults, but not the timing. See docs/design/FAULT-TESTS.md.
  */
 @Tag("slow")
@@ -60,7 +60,7 @@ class SenderSimulationTest {
 
     private enum Point {
         DATABASE_PREPARE,
-        /** The database and the sender's resource have voted, and the decision keeper has not. */
+        /** The database and the sender's resource have voted, and the second resource has not. */
         BEFORE_LAST_VOTE,
         DATABASE_COMMIT
     }
@@ -172,6 +172,7 @@ class SenderSimulationTest {
         private final RecordingParticipant sender = new RecordingParticipant();
         private final InMemoryVpnStore store = cluster.catalog().store(VPN);
         private boolean overlapped;
+        private boolean earlyCommit;
 
         Sending(Step step) {
             this.step = step;
@@ -202,6 +203,7 @@ class SenderSimulationTest {
             assertThat(overlapped)
                     .as("the broker prepared beside the database in %s", step)
                     .isTrue();
+            assertThat(earlyCommit).as("the message came before its row in %s", step).isFalse();
             return committed;
         }
 
@@ -228,6 +230,7 @@ class SenderSimulationTest {
 
                 @Override
                 public void commit(Xid xid, boolean onePhase) {
+                    earlyCommit = Objects.requireNonNull(sender.branch()).state() != BranchState.PREPARED;
                     reach(Point.DATABASE_COMMIT);
                     rows.add(text);
                 }

@@ -42,7 +42,7 @@ class CrashPoint implements XAResource {
         LAST_PREPARE,
         /** The decision to commit is logged, and no resource has committed. The transaction must commit. */
         FIRST_COMMIT,
-        /** The broker's commit has started, and the database's has not. */
+        /** The bean's resource has answered its commit, and the database's has not started. */
         MIDDLE_COMMIT,
         /** The database has committed, and the broker has not confirmed its commit. */
         AFTER_DATABASE_COMMIT,

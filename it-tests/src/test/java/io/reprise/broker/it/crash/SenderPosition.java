@@ -2,7 +2,7 @@ package io.reprise.broker.it.crash;
 
 /**
  * Where a {@link CrashPoint} stops the first phase of a transaction that inserts a row and sends a message. The broker's prepare has
- * started in each position, and the decision keeper has not voted, so the transaction must roll back.
+ * started in each position, and the broker's second resource has not voted, so the transaction must roll back.
  */
 enum SenderPosition {
     /** The database is prepared, and the sender's resource has not voted. */
@@ -20,8 +20,8 @@ enum SenderPosition {
         this.isBetween = isBetween;
     }
 
-    /** The decision keeper comes last. */
+    /** The broker's second resource and its decision keeper come last. */
     int laterResources() {
-        return isBetween ? 2 : 1;
+        return isBetween ? 3 : 2;
     }
 }

@@ -165,7 +165,7 @@ final class FaultyShop implements AutoCloseable {
         };
     }
 
-    /** An update can come before its order is visible, so it is retried without a limit. */
+    /** After an interrupted commit, an update can come before its order is visible, so it is retried without a limit. */
     void start() {
         shop.start();
         Stream.of(UpdateBean.QUEUE, MailBean.QUEUE)

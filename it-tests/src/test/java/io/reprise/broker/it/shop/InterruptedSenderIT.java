@@ -16,12 +16,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
+import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Requests insert a row and send a message, in either order, while their database or the server fails. Each ends with both or neither. */
+/**
+ * Requests insert a row and send a message, in either order, while their database or the server fails. Each ends with both or neither. Those that
+ * send first use a factory of the application's own.
+ */
 @Tag("system")
 class InterruptedSenderIT {
     private static final List<Boolean> INSERT_FIRST = List.of(true, false);
@@ -40,7 +44,9 @@ class InterruptedSenderIT {
         try (FaultyShop shop = new FaultyShop(driver, Duration.ZERO, Map.of())) {
             shop.start();
             shop.database.tables().execute("CREATE TABLE notes (id INT)");
-            shop.shop.deploy(ShrinkWrap.create(WebArchive.class, "notes.war").addClass(NoteServlet.class));
+            shop.shop.deploy(ShrinkWrap.create(WebArchive.class, "notes.war")
+                    .addClasses(NoteServlet.class, OwnFactoryServlet.class)
+                    .setManifest(new StringAsset("Dependencies: deployment.broker-ear.ear.adapter\n")));
 
             for (boolean insertFirst : INSERT_FIRST) {
                 for (Fault fault : List.of(Fault.CUT_BEFORE, Fault.CUT_AFTER, Fault.CUT_DELIVER_LATE)) {
@@ -82,11 +88,11 @@ class InterruptedSenderIT {
             for (boolean insertFirst : INSERT_FIRST) {
                 writeWith(shop, Step.PREPARE, fault, insertFirst);
                 decided.add(writeWith(shop, Step.COMMIT, fault, insertFirst));
-                preparedInBroker += insertFirst ? 2 : 1;
+                preparedInBroker += 2;
             }
         }
         int expected = preparedInBroker;
-        await("the broker to prepare beside the database, and to commit in its turn")
+        await("the broker to prepare beside the database, and to commit after it")
                 .atMost(FaultyShop.TIMEOUT)
                 .until(shop.shop.broker()::preparedBranches, count -> count == expected);
         return decided;
@@ -110,8 +116,9 @@ class InterruptedSenderIT {
     private Note write(FaultyShop shop, boolean insertFirst) {
         int id = notes.size() + 1;
         shop.shop.broker().createQueue(NoteServlet.NOTES + id, Map.of());
+        String path = insertFirst ? "/notes/new" : "/notes/own";
         HttpRequest request = HttpRequest.newBuilder(
-                        shop.shop.server().httpUri().resolve("/notes/new?id=" + id + "&insertFirst=" + insertFirst))
+                        shop.shop.server().httpUri().resolve(path + "?id=" + id + "&insertFirst=" + insertFirst))
                 .POST(HttpRequest.BodyPublishers.noBody())
                 .build();
         Note note = new Note(

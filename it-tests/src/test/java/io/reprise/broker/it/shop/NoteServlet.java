@@ -48,8 +48,12 @@ public class NoteServlet extends HttpServlet {
         }
     }
 
+    ConnectionFactory factory() {
+        return broker;
+    }
+
     private void send(String id) {
-        try (JMSContext jms = broker.createContext()) {
+        try (JMSContext jms = factory().createContext()) {
             jms.createProducer().send(jms.createQueue(NOTES + id), "note");
         }
     }

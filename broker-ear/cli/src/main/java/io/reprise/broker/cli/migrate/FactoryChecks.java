@@ -86,13 +86,6 @@ record FactoryChecks(Map<String, String> connectorTags, Report report) {
                     "Add them. They may be empty.");
         }
         new TreeSet<>(factory.definition().properties().keySet()).forEach(name -> checkProperty(factory, name));
-        report.note(
-                factory.definition().file(),
-                new Finding(
-                        element(factory),
-                        "resourceAdapter",
-                        "After a crash during a commit, WildFly can keep the record of a finished transaction, and warn of it at each recovery scan.",
-                        USE_A_REFERENCE + ", unless you need its settings. See docs/migrating.md."));
     }
 
     private void checkProperty(Factory factory, String name) {

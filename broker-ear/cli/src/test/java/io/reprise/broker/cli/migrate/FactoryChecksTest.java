@@ -84,7 +84,7 @@ class FactoryChecksTest {
         Report report = check("");
 
         assertThat(aboutFactories(report.problems())).isEmpty();
-        assertThat(aboutFactories(report.notes())).hasLineCount(1).contains("named", "After a crash");
+        assertThat(aboutFactories(report.notes())).isEmpty();
     }
 
     @Test

@@ -56,7 +56,7 @@ public final class PresenterFactory {
         this.settings = settings.delivery();
         this.environment = environment;
         this.commitTimes = new CommitTimes(environment.clock());
-        this.overlap = XaOverlap.ifEnabled(environment.transactions());
+        this.overlap = XaOverlap.of(environment.transactions());
         int messages = this.settings.maxMessagesPerTransaction();
         if (messages > 1 && (live || !transacted)) {
             throw new InvalidPropertyException("maxMessagesPerTransaction = '" + messages + "': "

@@ -505,7 +505,7 @@ class SessionDeliveryTest {
                 access(),
                 new ManualAdapterExecutor(broker),
                 null,
-                XaOverlap.ifEnabled(TestTransactions.server()),
+                XaOverlap.of(TestTransactions.server()),
                 new CommitWait(
                         new FlowCommits(access(), () -> false, new InterruptedCommits()),
                         Objects.requireNonNull(flow),
