@@ -111,14 +111,16 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
                     .orElse(null);
             ApplicationDataSources dataSources =
                     new ApplicationDataSources(transactions.manager(), executor::execute, hooksConnections);
-            engine.whenAvailable(
-                    shared -> shared.branches().setEndListenerIfAbsent(() -> dataSources.inspect(shared.branches())));
+            engine.whenAvailable(shared -> {
+                dataSources.serve(shared.branches());
+                shared.branches().setEndListenerIfAbsent(dataSources::inspect);
+            });
             running = new Running(
                     executor,
                     threads,
                     environment,
                     inbound,
-                    new ActivationWatch(inbound, environment, new ArtemisServer()::snapshot),
+                    new ActivationWatch(inbound, environment, new ArtemisServer()::snapshot, dataSources::findDataSources),
                     dataSources,
                     forSenders);
             Optional.ofNullable(forSenders).ifPresent(dataSource -> dataSource.start(refusal -> {}));
@@ -174,6 +176,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
                     + RepriseActivationSpec.class.getName());
         }
         Running current = requireRunning();
+        current.dataSources().findDataSources();
         current.inbound().activateOrReport(factory, repriseSpec);
         current.watch().restart();
         if (ServerController.isCertainlyRunning()) {

@@ -86,6 +86,14 @@ public final class KeptDecisions implements DecisionHost, ServerCommits.Local {
                 .anyMatch(branch -> branch.xid().equals(BranchId.of(xid)));
     }
 
+    @Override
+    public void discardRecordOf(Xid xid) {
+        BranchId branch = BranchId.of(xid);
+        if (branch.transactionNode().isPresent()) {
+            finished.add(branch);
+        }
+    }
+
     /** The running transactions come first, so that one that ends meanwhile is found in the log. */
     @Override
     public List<BranchId> recover() throws XAException {
@@ -159,7 +167,7 @@ public final class KeptDecisions implements DecisionHost, ServerCommits.Local {
         }
         try {
             if (new NarayanaRecovery(log.narayana()).commitIfListed(branch.xid(), branch.jndiName())) {
-                committed.add(branch.xid());
+                finished.add(branch.xid());
                 LOG.log(System.Logger.Level.INFO, "Committed transaction " + record.id() + " in " + branch.jndiName());
             }
             return Optional.empty();
@@ -235,14 +243,13 @@ public final class KeptDecisions implements DecisionHost, ServerCommits.Local {
     }
 
     /**
-     * Deletes the heuristic records all of whose branches the broker has committed. A recovery scan can write such a record back, so
+     * Deletes the heuristic records all of whose branches are finished. A recovery scan can write such a record back, so
      * the branches are remembered until a later call misses the record.
      *
      * @return the heuristic records that have no keeper, and are left to an operator
      */
     List<LoggedTransaction> settleHeuristics() throws Exception {
-        Stream.of(committed, lastAwaited.keySet())
-                .forEach(known -> known.removeIf(xid -> !log.contains(LoggedTransaction.idOf(xid))));
+        Stream.of(finished, lastAwaited.keySet()).forEach(known -> known.removeIf(this::hasEndedWithoutRecord));
         List<LoggedTransaction> left = new ArrayList<>();
         for (LoggedTransaction record : records.read()) {
             if (!record.heuristic()
@@ -250,12 +257,17 @@ public final class KeptDecisions implements DecisionHost, ServerCommits.Local {
                     || !CommitNote.allIn(record).isEmpty()) {
                 continue;
             }
-            if (record.participants().stream().allMatch(each -> committed.contains(each.xid()))) {
+            if (record.participants().stream().allMatch(each -> finished.contains(each.xid()))) {
                 log.delete(record.id());
             } else {
                 left.add(record);
             }
         }
         return left;
+    }
+
+    private boolean hasEndedWithoutRecord(BranchId xid) {
+        String id = LoggedTransaction.idOf(xid);
+        return !ask(() -> log.isRunning(id)) && !log.contains(id);
     }
 }

@@ -27,6 +27,7 @@ public final class ActivationWatch {
     private final AdapterEnvironment environment;
     private final FactoryAlarms factoryAlarms = new FactoryAlarms();
     private final Supplier<ArtemisSnapshot> artemis;
+    private final Runnable dataSources;
 
     /** A scan can take seconds, and every deployment asks for another. */
     private final SerialWork scans;
@@ -34,7 +35,9 @@ public final class ActivationWatch {
     private long checks;
     private AdapterExecutor.@Nullable ScheduledTask next;
 
-    public ActivationWatch(InboundDelivery inbound, AdapterEnvironment environment, Supplier<ArtemisSnapshot> artemis) {
+    /** @param dataSources looks for datasources that have started after a bean */
+    public ActivationWatch(InboundDelivery inbound, AdapterEnvironment environment, Supplier<ArtemisSnapshot> artemis, Runnable dataSources) {
+        this.dataSources = dataSources;
         this.inbound = inbound;
         this.environment = environment;
         this.artemis = artemis;
@@ -59,6 +62,7 @@ public final class ActivationWatch {
         if (activations.isEmpty() && factoryAlarms.isEmpty()) {
             return;
         }
+        dataSources.run();
         try {
             ArtemisSnapshot snapshot = artemis.get();
             activations.forEach(activation -> activation.check(snapshot));

@@ -32,7 +32,7 @@ public record RetriableXaResource(
         }
     }
 
-    /** A one-phase commit leaves nothing prepared that recovery could complete [WILDFLY.md 49]. */
+    /** Without an error code, Narayana would report an interrupted one-phase commit as a success [WILDFLY.md 49]. */
     @Override
     public void commit(Xid xid, boolean onePhase) throws XAException {
         try {
@@ -42,7 +42,11 @@ public record RetriableXaResource(
                 guard.commit(xid, onePhase);
             }
         } catch (XAException e) {
-            throw onePhase || !broker.protects(xid) ? e : withCode(e);
+            XAException failure = onePhase || broker.protects(xid) ? withCode(e) : e;
+            if (onePhase && failure.errorCode == XAException.XAER_RMFAIL) {
+                broker.onePhaseCommitWasCut(xid);
+            }
+            throw failure;
         }
     }
 

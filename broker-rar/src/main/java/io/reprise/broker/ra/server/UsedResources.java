@@ -44,6 +44,10 @@ public final class UsedResources {
         }
     }
 
+    static boolean isBeansThread() {
+        return OF_THREAD.get() != null;
+    }
+
     static void record(List<String> enlisted, Predicate<String> isNonXa) {
         UsedResources used = OF_THREAD.get();
         if (used != null && !used.names.containsAll(enlisted)) {

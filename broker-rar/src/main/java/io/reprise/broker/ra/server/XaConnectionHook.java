@@ -11,14 +11,14 @@ import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts a {@link RetriableXaResource} into each pooled MariaDB or PostgreSQL connection that takes part in a transaction with the broker [WILDFLY.md 59].
- * Thread-safe.
+ * Puts a {@link RetriableXaResource} into each pooled MariaDB or PostgreSQL connection that takes part in a transaction with the broker [WILDFLY.md 59],
+ * or in one that a bean's code begins. Thread-safe.
  */
 final class XaConnectionHook {
     private static final System.Logger LOG = SafeLogger.of(XaConnectionHook.class);
     private static final String POOLED_CONNECTION = "org.jboss.jca.adapters.jdbc.xa.XAManagedConnection";
     private static final String DRIVER_FIELD = "xaResource";
-    private static final String MARIADB_PACKAGE = "org.mariadb.jdbc";
+    static final String MARIADB_PACKAGE = "org.mariadb.jdbc";
     private static final String POSTGRESQL_PACKAGE = "org.postgresql.xa";
     private static final Duration PRIMARY_TIMEOUT = Duration.ofSeconds(30);
 

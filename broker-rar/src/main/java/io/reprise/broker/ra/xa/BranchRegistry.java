@@ -75,6 +75,11 @@ public final class BranchRegistry implements DatabaseBranches {
     }
 
     @Override
+    public void onePhaseCommitWasCut(Xid xid) {
+        decisions.ifPresent(host -> host.discardRecordOf(xid));
+    }
+
+    @Override
     public boolean protects(Xid xid) {
         return decisions.filter(host -> host.protects(xid)).isPresent();
     }

@@ -24,6 +24,9 @@ public interface DecisionHost {
     /** Returns whether a running transaction's decision will be kept for this branch of a datasource. */
     boolean protects(Xid xid);
 
+    /** Deletes the heuristic record that a running transaction is about to get for this branch of a datasource [WILDFLY.md 49]. */
+    void discardRecordOf(Xid xid);
+
     /** See {@link ServerCommits#unfinished}. */
     List<ServerCommits.Unfinished> unfinished(String vpnName);
 }

@@ -28,7 +28,7 @@ class ActivationWatchTest {
         throw new NameNotFoundException(name);
     });
     private final List<String> scans = new ArrayList<>();
-    private final ActivationWatch watch = new ActivationWatch(inbound, environment, this::scan);
+    private final ActivationWatch watch = new ActivationWatch(inbound, environment, this::scan, () -> {});
 
     @Test
     void deploymentsDuringAScanCauseOneMoreAfterIt() throws Exception {

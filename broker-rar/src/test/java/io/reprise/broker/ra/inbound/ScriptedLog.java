@@ -38,6 +38,9 @@ record ScriptedLog(List<Unfinished> commits, Consumer<Branch> onBegin) implement
     }
 
     @Override
+    public void discardRecordOf(Xid xid) {}
+
+    @Override
     public boolean protects(Xid xid) {
         return false;
     }

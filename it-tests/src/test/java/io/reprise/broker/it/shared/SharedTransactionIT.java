@@ -123,6 +123,8 @@ class SharedTransactionIT {
                                                 + "/shop?useServerPrepStmts=true",
                                         "shop",
                                         "secret"))
+                                .with(cutAtCommit(OwnTransactionBean.BEGIN_FIRST))
+                                .with(cutAtCommit(OwnTransactionBean.CONNECT_FIRST))
                                 .with(new ApplicationDatasource(
                                         "Ungranted",
                                         Kind.XA,
@@ -147,6 +149,11 @@ class SharedTransactionIT {
         grantWhatTheAlarmAsksFor();
         client().createQueue(Shop.OUT, Map.of());
         deployShop();
+    }
+
+    private static ApplicationDatasource cutAtCommit(String name) {
+        return new ApplicationDatasource(
+                name, Kind.XA, "jdbc:mariadb://127.0.0.1:" + xaCommits.port() + "/shop", "shop", "secret");
     }
 
     /** Neither grant needs a restart. */
@@ -177,6 +184,15 @@ class SharedTransactionIT {
                 .deploy(ShrinkWrap.create(WebArchive.class, "shop.war")
                         .addClasses(Shop.class, JpaBean.class, XaBean.class, UngrantedBean.class, Sender.class)
                         .addClasses(FailoverBean.class, XaFailoverBean.class, AgroalBean.class)
+                        .addClasses(OwnTransactionBean.class, RowWriter.class)
+                        .addAsWebInfResource(new StringAsset("""
+                        <datasources xmlns="http://www.jboss.org/ironjacamar/schema">
+                          <xa-datasource jndi-name="java:jboss/datasources/RequiresNew" pool-name="RequiresNew">
+                            <xa-datasource-property name="Url">jdbc:mariadb://127.0.0.1:%d/shop</xa-datasource-property>
+                            <driver>reprise-mariadb-driver.jar</driver>
+                            <security><user-name>shop</user-name><password>secret</password></security>
+                          </xa-datasource>
+                        </datasources>""".formatted(xaCommits.port())), "shop-ds.xml")
                         .addAsResource(new StringAsset(PERSISTENCE), "META-INF/persistence.xml")
                         .addAsManifestResource(new StringAsset("""
                         <jboss xmlns="urn:jboss:1.0">
@@ -416,6 +432,18 @@ class SharedTransactionIT {
         assertThat(xaCommits.markedCount()).isGreaterThan(marked);
         assertThat(rows()).containsExactly("interrupted");
         assertThat(client().depth(Shop.OUT)).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {OwnTransactionBean.BEGIN_FIRST, OwnTransactionBean.CONNECT_FIRST, OwnTransactionBean.REQUIRES_NEW})
+    void aCutCommitOfABeansOwnTransactionFailsTheDelivery(String way) {
+        xaCommits.arm(Fault.CUT_BEFORE);
+
+        process(OwnTransactionBean.QUEUE, way);
+
+        assertThat(xaCommits.isArmed()).isFalse();
+        assertThat(rows()).containsExactly(way);
     }
 
     @ParameterizedTest

@@ -36,7 +36,7 @@ public enum ServerHook {
             "replacing a datasource's broken connections before they use up messages' attempts, the alarm shared-datasource-unvalidated, and advice on datasources"),
     CONNECTION_LISTENER(
             "Learns of each connection that an application's datasource hands out",
-            "shared transactions, on XA and non-XA datasources"),
+            "shared transactions, on XA and non-XA datasources, and the exception for an interrupted commit in a bean's own transaction"),
     XA_CONNECTION(
             "Wraps the driver's XA resource in an application's pooled connections",
             "the safety of an application's XA branch in a switchover, and finishing without an operator some commits that lose their connection to MariaDB or PostgreSQL"),
