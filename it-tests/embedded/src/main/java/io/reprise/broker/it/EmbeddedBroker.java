@@ -74,7 +74,7 @@ public final class EmbeddedBroker implements AutoCloseable {
      * properties and applies the definitions file that they name, if any.
      *
      * @param jdbcUrl the URL of a MariaDB 10.11 or later, such as {@code jdbc:mariadb://localhost:3306/reprise};
-     *     missing tables are created
+     *     missing tables are created. A server on this machine is reached without TLS, unless the URL has {@code sslMode}
      * @throws BrokerException if the settings, the definitions or the database are invalid, or another broker owns the
      *     database
      */
@@ -103,13 +103,19 @@ public final class EmbeddedBroker implements AutoCloseable {
         }
     }
 
+    /** Connector/J 4.0 requires TLS by default, and a database for tests has no certificate. */
+    private static String withoutTlsIfLocal(String jdbcUrl) {
+        boolean applies = jdbcUrl.matches("(?i)jdbc:mariadb://(localhost|127\\.0\\.0\\.1)(:\\d+)?/(?!.*[?&](sslMode|useSsl)\\b).*");
+        return applies ? jdbcUrl + (jdbcUrl.contains("?") ? "&" : "?") + "sslMode=disable" : jdbcUrl;
+    }
+
     private static EmbeddedBroker open(
             String jdbcUrl, String user, String password, Configuration configuration, boolean testMode) {
         EmbeddedThreads threads = EmbeddedThreads.start();
         boolean done = false;
         try {
             Supplier<Database> connector =
-                    () -> Database.connect(jdbcUrl, user, password, DatabaseOptions.from(configuration));
+                    () -> Database.connect(withoutTlsIfLocal(jdbcUrl), user, password, DatabaseOptions.from(configuration));
             EngineSettings settings = EngineSettings.from(
                     configuration, "embedded-" + ProcessHandle.current().pid());
             BrokerSpi broker = testMode

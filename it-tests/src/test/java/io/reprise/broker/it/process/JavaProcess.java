@@ -1,6 +1,7 @@
 package io.reprise.broker.it.process;
 
 import io.reprise.broker.model.testing.Waits;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,13 +40,22 @@ public final class JavaProcess implements AutoCloseable {
 
     /** Starts the main class on the tests' class path. */
     public static JavaProcess start(List<String> options, Class<?> main, List<String> arguments) throws IOException {
+        return start("", options, main, arguments);
+    }
+
+    /** Starts the main class with a library that takes precedence over the tests' own version. */
+    public static JavaProcess startWith(Path library, Class<?> main) throws IOException {
+        return start(library + File.pathSeparator, List.of(), main, List.of());
+    }
+
+    private static JavaProcess start(String classPathPrefix, List<String> options, Class<?> main, List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(optionsIn("test.jit.args").toList());
         command.addAll(options);
         command.add("-Dslf4j.internal.verbosity=ERROR");
         command.add("-cp");
-        command.add(Optional.ofNullable(System.getProperty("surefire.test.class.path"))
+        command.add(classPathPrefix + Optional.ofNullable(System.getProperty("surefire.test.class.path"))
                 .orElse(System.getProperty("java.class.path")));
         command.add(main.getName());
         command.addAll(arguments);

@@ -30,6 +30,9 @@ public final class EmbeddedMariaDb implements AutoCloseable {
     public static final String DATABASE = "reprise";
     public static final String USER = "reprise";
 
+    /** The URL option for a connection to this server, which has no certificate. Connector/J 4.0 requires TLS without it. */
+    public static final String WITHOUT_TLS = "sslMode=disable";
+
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration STOP_TIMEOUT = Duration.ofMinutes(1);
     private static final int MAX_PORT_ATTEMPTS = 5;
@@ -154,7 +157,7 @@ public final class EmbeddedMariaDb implements AutoCloseable {
 
     /** Opens a connection to the database {@value #DATABASE}. */
     public Connection connect() throws SQLException {
-        return DriverManager.getConnection(jdbcUrl(), USER, password);
+        return DriverManager.getConnection(jdbcUrl() + "?" + WITHOUT_TLS, USER, password);
     }
 
     /** Returns the file with the server's output from all starts. */

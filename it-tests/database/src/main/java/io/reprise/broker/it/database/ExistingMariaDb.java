@@ -82,10 +82,14 @@ public final class ExistingMariaDb {
         return password;
     }
 
-    /** Returns the URL of a database on this server. The user's options take precedence over {@code defaultOptions}. */
+    /**
+     * Returns the URL of a database on this server. The user's options take precedence over {@code defaultOptions}. A server on this machine is
+     * reached without TLS by default.
+     */
     public String jdbcUrl(String name, String defaultOptions) {
         Map<String, String> all = new LinkedHashMap<>();
-        for (String option : (defaultOptions + "&" + options).split("&", -1)) {
+        String tls = LOCAL_SERVER.matcher(server).matches() ? EmbeddedMariaDb.WITHOUT_TLS : "";
+        for (String option : String.join("&", defaultOptions, tls, options).split("&", -1)) {
             all.put(option.split("=", 2)[0], option);
         }
         return server + name + "?"

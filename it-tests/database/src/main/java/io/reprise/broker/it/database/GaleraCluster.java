@@ -61,7 +61,7 @@ public final class GaleraCluster implements AutoCloseable {
 
     public String jdbcUrl(String database) {
         return "jdbc:mariadb://" + addresses(members.stream().map(GaleraMember::port)) + "/" + database + "?"
-                + URL_OPTIONS;
+                + URL_OPTIONS + "&" + EmbeddedMariaDb.WITHOUT_TLS;
     }
 
     public String user() {
