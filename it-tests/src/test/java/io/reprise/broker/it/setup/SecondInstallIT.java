@@ -64,6 +64,17 @@ class SecondInstallIT {
     }
 
     @Test
+    void theDatabaseIsCheckedWithTheServersDriver() throws IOException {
+        Path content = wildFly.resolve("standalone/data/content/ab/cd/content");
+        Files.createDirectories(content.getParent());
+        Files.copy(Path.of("target/newest-driver/mariadb-java-client.jar"), content);
+        edit("sha1=\"00\"", "sha1=\"abcd\"");
+        edit("socketTimeout=5000", "sslMode=disable");
+
+        assertThat(install("?sslMode=disable").ok()).contains("MariaDB Connector/J 4.0.");
+    }
+
+    @Test
     void stoppedClusterNodeKeepsItsIdentifierAndLeavesTheVpnsPending() throws IOException {
         edit("</system-properties>", """
                 <property name="com.arjuna.ats.arjuna.recovery.periodicRecoveryPeriod" value="20"/>

@@ -43,7 +43,7 @@ record DatabaseSetup(ServerTarget target, DatabaseUrl url, String user, String p
             String version = connection.getMetaData().getDriverVersion();
             if (!version.matches(SUPPORTED_DRIVERS)) {
                 throw ExitCode.FAILED.failure(
-                        "The driver has version " + version + ". Use 3.5.9, a later 3.5, or 4.0.");
+                        "The driver has version " + version + ". Use 3.5.9, a later 3.5, or 4.0, with --driver or as the deployment " + ServerState.DRIVER + ".");
             }
             target.report("Driver", "MariaDB Connector/J " + version);
             List<String> warnings = ServerCheck.run(connection);

@@ -4,6 +4,7 @@ import io.reprise.broker.cli.connection.Session;
 import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
@@ -61,7 +62,7 @@ final class DatasourceOptions {
         } else if (given.isEmpty()) {
             throw ExitCode.USAGE.failure("Missing required option: '--db-url=URL'. Only an upgrade can do without it.");
         }
-        compareDriver(state);
+        Path checkedDriver = driverOf(state);
         Optional<DatabaseUrl> known =
                 given.or(() -> literal(state.databaseUrl()).flatMap(DatabaseUrl::stored));
         Optional<String> name = Optional.ofNullable(givenUser())
@@ -71,7 +72,7 @@ final class DatasourceOptions {
             return Optional.empty();
         }
         return password(state, name.get())
-                .map(password -> new DatabaseSetup(target, known.get(), name.get(), password, driverJar()));
+                .map(password -> new DatabaseSetup(target, known.get(), name.get(), password, checkedDriver));
     }
 
     /** The default does not override the user that a server is set up with. */
@@ -138,16 +139,23 @@ final class DatasourceOptions {
         });
     }
 
-    private void compareDriver(ServerState state) throws IOException {
+    /** Returns the jar with which the server will reach the database. */
+    private Path driverOf(ServerState state) throws IOException {
         if ((!state.isSetUp() && state.driverDigest().isEmpty())
                 || state.driverDigest().equals(Distribution.digest(driverJar()))) {
-            return;
+            return driverJar();
         }
         if (driver != null) {
             throw ExitCode.FAILED.failure("The server has another driver than " + driver
                     + ". To change that, replace the deployment " + ServerState.DRIVER + ".");
         }
-        target.report("Warning", "the server keeps its driver, which is not the bundled one");
+        return state.deployment(ServerState.DRIVER)
+                .map(DeployedContent::path)
+                .filter(Files::isRegularFile)
+                .orElseGet(() -> {
+                    target.report("Warning", "the server keeps its driver, which is no deployed jar. The check uses the bundled one");
+                    return driverJar();
+                });
     }
 
     /** Refuses an option that differs from the installed value. An expression cannot be compared here. */
