@@ -11,6 +11,7 @@ import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.artemis.ArtemisServer;
 import io.reprise.broker.ra.artemis.DeclarationWatch;
 import io.reprise.broker.ra.artemis.EmbeddedArtemis;
+import io.reprise.broker.ra.artemis.QueueOperations;
 import io.reprise.broker.ra.core.drain.DrainWatch;
 import io.reprise.broker.ra.decision.DecisionWatch;
 import io.reprise.broker.ra.environment.AdapterEnvironment;
@@ -74,6 +75,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
             InboundDelivery inbound,
             ActivationWatch watch,
             ApplicationDataSources dataSources,
+            QueueOperations queueOperations,
             @Nullable SharedDataSource sharedDataSource) {}
 
     @Override
@@ -120,8 +122,10 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
                     threads,
                     environment,
                     inbound,
-                    new ActivationWatch(inbound, environment, new ArtemisServer()::snapshot, dataSources::findDataSources),
+                    new ActivationWatch(
+                            inbound, environment, new ArtemisServer()::snapshot, dataSources::findDataSources),
                     dataSources,
+                    QueueOperations.start(engine::broker, executor),
                     forSenders);
             Optional.ofNullable(forSenders).ifPresent(dataSource -> dataSource.start(refusal -> {}));
             engine.whenAvailable(
@@ -160,6 +164,7 @@ public class RepriseResourceAdapter implements ResourceAdapter, AdapterEnvironme
         if (stopping == null) {
             return;
         }
+        stopping.queueOperations().stop();
         stopping.inbound().stopAll();
         Optional.ofNullable(stopping.sharedDataSource()).ifPresent(SharedDataSource::stop);
         stopping.environment().engine().close(Quantities.duration(drainTimeout));

@@ -2,27 +2,22 @@ package io.reprise.broker.ra.core;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
-import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.EndpointView;
-import io.reprise.broker.model.management.MessageMatches;
 import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.management.WaitReason;
-import io.reprise.broker.model.search.MessageSearch;
-import io.reprise.broker.model.spi.artemis.CoreFilter;
 import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.ra.artemis.QueueMessages;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The management operations on one queue or durable subscription. The engine checks the caller's permission for each. They block. */
 record QueueControl(CoreConnection connection, Caller caller, EndpointView endpoint) {
-    private static final int PAGE_SIZE = 1_000;
-
     @Nullable
     Object invoke(ManagementRequest request) {
         return switch (request.signature()) {
-            case "getMessageCount/0" -> count("");
-            case "countMessages/0", "countMessages/1" -> count(selector(request));
+            case "getMessageCount/0" -> messages().count("");
+            case "countMessages/0", "countMessages/1" -> messages().count(request.text(0));
             case "getConsumerCount/0" -> statistics().bindCount();
             case "getScheduledCount/0" -> statistics().delayedMsgCount();
             case "getDeliveringCount/0" -> {
@@ -34,7 +29,7 @@ record QueueControl(CoreConnection connection, Caller caller, EndpointView endpo
                 setPaused(request.operation().equals("pause"));
                 yield null;
             }
-            case "removeAllMessages/0", "removeMessages/1" -> remove(selector(request));
+            case "removeAllMessages/0", "removeMessages/1" -> remove(request.text(0));
             default -> throw request.unsupported();
         };
     }
@@ -47,27 +42,8 @@ record QueueControl(CoreConnection connection, Caller caller, EndpointView endpo
         log("deleted");
     }
 
-    private static String selector(ManagementRequest request) {
-        return CoreFilter.toSelector(request.text(0));
-    }
-
-    private long count(String selector) {
-        if (selector.isEmpty()) {
-            return statistics().totalMsgCount();
-        }
-        long newest = statistics().newestMsgId();
-        long count = 0;
-        for (long last = 0; last < newest; ) {
-            MessageMatches page =
-                    messages().search(new MessageSearch(selector, last, PAGE_SIZE, MessageSearch.DEFAULT_TIME_LIMIT));
-            count += page.messages().size();
-            last = page.progress().atEnd() ? newest : page.progress().lastMsgId();
-        }
-        return count;
-    }
-
-    private long remove(String selector) {
-        long removed = messages().delete(selector);
+    private long remove(String filter) {
+        long removed = messages().remove(filter);
         log("removed " + removed + " messages from");
         return removed;
     }
@@ -101,7 +77,7 @@ record QueueControl(CoreConnection connection, Caller caller, EndpointView endpo
         return connection.wire.context().broker().routing().endpoints(caller);
     }
 
-    private EndpointMessages messages() {
-        return connection.wire.context().broker().redelivery().messages(caller, endpoint.kind(), endpoint.name());
+    private QueueMessages messages() {
+        return new QueueMessages(connection.wire.context().broker(), caller, endpoint.kind(), endpoint.name());
     }
 }

@@ -76,9 +76,7 @@ final class KeeperEnlistment implements Synchronization {
                 vpnName,
                 others,
                 EndpointDelivery.commonEndpointName(branch.unit().acknowledgements()));
-        DecisionKeeper added = new DecisionKeeper(
-                note,
-                () -> failures.getAsInt() > ownFailures());
+        DecisionKeeper added = new DecisionKeeper(note, () -> failures.getAsInt() > ownFailures());
         keeper = added;
         running.add(added);
         engine.announce(vpnName);

@@ -12,7 +12,8 @@ import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
 /** Enlists the second resource of a two-phase commit in the server's transaction [LOG.md L47]. Thread-safe. */
-public record XaOverlap(ServerTransactions transactions, TransactionManager manager, boolean startsEarly) implements OverlapHost {
+public record XaOverlap(ServerTransactions transactions, TransactionManager manager, boolean startsEarly)
+        implements OverlapHost {
     public static final BooleanProperty ENABLED = new BooleanProperty("reprise.overlapXa", true);
 
     private static final System.Logger LOG = SafeLogger.of(XaOverlap.class);

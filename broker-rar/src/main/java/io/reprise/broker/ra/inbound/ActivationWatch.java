@@ -36,7 +36,11 @@ public final class ActivationWatch {
     private AdapterExecutor.@Nullable ScheduledTask next;
 
     /** @param dataSources looks for datasources that have started after a bean */
-    public ActivationWatch(InboundDelivery inbound, AdapterEnvironment environment, Supplier<ArtemisSnapshot> artemis, Runnable dataSources) {
+    public ActivationWatch(
+            InboundDelivery inbound,
+            AdapterEnvironment environment,
+            Supplier<ArtemisSnapshot> artemis,
+            Runnable dataSources) {
         this.dataSources = dataSources;
         this.inbound = inbound;
         this.environment = environment;

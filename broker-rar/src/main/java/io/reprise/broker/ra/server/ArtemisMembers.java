@@ -18,6 +18,7 @@ public final class ArtemisMembers {
             api.core.Message isDurable/0 isLargeMessage/0
             api.core.Pair getA/0
             api.core.QueueConfiguration new/1 set/2 setAutoCreateAddress/1 setFilterString/1 getName/0 getAddress/0
+            api.core.management.QueueControl getName/0 countMessages/1 removeMessages/1
             core.config.BridgeConfiguration getName/0 getQueueName/0
             core.config.Configuration isPersistIDCache/0 getIDCacheSize/0
             core.filter.Filter match/1 getFilterString/0
@@ -33,6 +34,7 @@ public final class ArtemisMembers {
             core.postoffice.impl.DivertBinding getDivert/0
             core.server.ActiveMQServer locateQueue/1 createQueue/1 destroyQueue/1 getPagingManager/0 getHAPolicy/0
             core.server.ActiveMQServer getStorageManager/0 getPostOffice/0 getConfiguration/0 getAddressSettingsRepository/0
+            core.server.ActiveMQServer getManagementService/0 registerBrokerPlugin/1 unRegisterBrokerPlugin/1
             core.server.Divert getAddress/0 getForwardAddress/0 getFilter/0 getTransformer/0 isExclusive/0
             core.server.LargeServerMessage addBytes/1 releaseResources/2 deleteFile/0
             core.server.MessageReference getMessage/0 getMessageID/0 getScheduledDeliveryTime/0 setDeliveryCount/1
@@ -44,6 +46,8 @@ public final class ArtemisMembers {
             core.server.impl.QueueImpl iterator/0 browserIterator/0 forceDelivery/0 flushExecutor/0
             core.server.impl.QueueImpl deleteReference/1 deleteMatchingReferences/1
             core.server.impl.RoutingContextImpl new/1 addQueue/2
+            core.server.management.ManagementService getResource/1 getResources/1 registerInRegistry/2
+            core.server.plugin.ActiveMQServerQueuePlugin afterCreateQueue/1
             core.settings.HierarchicalRepository getMatch/1
             core.settings.impl.AddressSettings getDeadLetterAddress/0 getExpiryAddress/0
             core.transaction.impl.TransactionImpl new/1 getState/0 commit/0 rollback/0

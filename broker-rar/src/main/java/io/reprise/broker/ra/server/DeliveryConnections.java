@@ -47,7 +47,8 @@ final class DeliveryConnections implements ConnectionHook.Subscriber {
         hooks = current;
     }
 
-    private void follow(DataSource dataSource, Collection<ConnectionHook> followed) throws ReflectiveOperationException {
+    private void follow(DataSource dataSource, Collection<ConnectionHook> followed)
+            throws ReflectiveOperationException {
         ConnectionHook hook = ConnectionHook.subscribe(dataSource, this);
         if (hook != null) {
             followed.add(hook);

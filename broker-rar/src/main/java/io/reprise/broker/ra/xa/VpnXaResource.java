@@ -178,7 +178,8 @@ public final class VpnXaResource implements XAResource {
 
     private @Nullable OverlappedCommit successorOf(Xid xid) throws XAException {
         Branch branch = find(xid);
-        OverlappedCommit second = branch == null ? overlapped : branch.secondResource().orElse(null);
+        OverlappedCommit second =
+                branch == null ? overlapped : branch.secondResource().orElse(null);
         return second != null && second.hasTakenOver(xid) ? second : null;
     }
 

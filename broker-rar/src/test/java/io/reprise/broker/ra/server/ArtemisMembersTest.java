@@ -13,8 +13,8 @@ class ArtemisMembersTest {
     private static final Pattern USE = Pattern.compile("\\.(call|create)\\(\\s*\"([\\w.]+)\"");
 
     @ParameterizedTest
-    @ValueSource(strings = {"EmbeddedArtemis", "EmbeddedStore", "JournalNote", "ServerMessages"})
-    void listsEveryCallThatMovesMessages(String caller) throws IOException {
+    @ValueSource(strings = {"EmbeddedArtemis", "EmbeddedStore", "JournalNote", "QueueOperations", "ServerMessages"})
+    void listsEveryCallThatNoCheckTriesOut(String caller) throws IOException {
         String source = Files.readString(Path.of("src/main/java/io/reprise/broker/ra/artemis", caller + ".java"));
 
         assertThat(USE.matcher(source)

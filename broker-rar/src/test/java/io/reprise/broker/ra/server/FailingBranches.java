@@ -17,7 +17,8 @@ public final class FailingBranches {
         return enlist(transaction, "Database", name, errorCode);
     }
 
-    public static LoggedTransaction.Participant enlist(AtomicAction transaction, String product, String name, int errorCode) {
+    public static LoggedTransaction.Participant enlist(
+            AtomicAction transaction, String product, String name, int errorCode) {
         Xid xid = new XidImple(transaction.get_uid(), true, 0);
         XAResource failing = (XAResource) Proxy.newProxyInstance(
                 XAResource.class.getClassLoader(),

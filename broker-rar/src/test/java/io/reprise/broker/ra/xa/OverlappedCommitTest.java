@@ -350,7 +350,9 @@ class OverlappedCommitTest {
 
     private void acknowledge() {
         vpn.put("q", "in");
-        ConsumerFlow flow = broker.spi().redelivery().bindFlow(Caller.application("default"), new BindRequest(EndpointKind.QUEUE, "q", "bean"));
+        ConsumerFlow flow = broker.spi()
+                .redelivery()
+                .bindFlow(Caller.application("default"), new BindRequest(EndpointKind.QUEUE, "q", "bean"));
         Objects.requireNonNull(bean.branch()).unit().acknowledge(TestVpn.next(flow.openSession()));
     }
 

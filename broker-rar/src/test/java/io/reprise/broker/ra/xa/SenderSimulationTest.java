@@ -203,7 +203,9 @@ class SenderSimulationTest {
             assertThat(overlapped)
                     .as("the broker prepared beside the database in %s", step)
                     .isTrue();
-            assertThat(earlyCommit).as("the message came before its row in %s", step).isFalse();
+            assertThat(earlyCommit)
+                    .as("the message came before its row in %s", step)
+                    .isFalse();
             return committed;
         }
 

@@ -105,7 +105,8 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     /** Connector/J 4.0 requires TLS by default, and a database for tests has no certificate. */
     private static String withoutTlsIfLocal(String jdbcUrl) {
-        boolean applies = jdbcUrl.matches("(?i)jdbc:mariadb://(localhost|127\\.0\\.0\\.1)(:\\d+)?/(?!.*[?&](sslMode|useSsl)\\b).*");
+        boolean applies = jdbcUrl.matches(
+                "(?i)jdbc:mariadb://(localhost|127\\.0\\.0\\.1)(:\\d+)?/(?!.*[?&](sslMode|useSsl)\\b).*");
         return applies ? jdbcUrl + (jdbcUrl.contains("?") ? "&" : "?") + "sslMode=disable" : jdbcUrl;
     }
 
@@ -114,8 +115,8 @@ public final class EmbeddedBroker implements AutoCloseable {
         EmbeddedThreads threads = EmbeddedThreads.start();
         boolean done = false;
         try {
-            Supplier<Database> connector =
-                    () -> Database.connect(withoutTlsIfLocal(jdbcUrl), user, password, DatabaseOptions.from(configuration));
+            Supplier<Database> connector = () ->
+                    Database.connect(withoutTlsIfLocal(jdbcUrl), user, password, DatabaseOptions.from(configuration));
             EngineSettings settings = EngineSettings.from(
                     configuration, "embedded-" + ProcessHandle.current().pid());
             BrokerSpi broker = testMode

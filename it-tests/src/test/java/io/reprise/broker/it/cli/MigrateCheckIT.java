@@ -70,7 +70,7 @@ class MigrateCheckIT {
     void stockConfigurationIsSafe() throws IOException {
         assertThat(check().ok())
                 .contains("queue ExpiryQueue", "queue DLQ", "NOTE queues DLQ and ExpiryQueue", "permission=consume")
-                .containsPattern("jms-queue +remove-messages +reprise queue purge QUEUE")
+                .containsPattern("jms-queue +remove-message +reprise message delete QUEUE ID")
                 .containsOnlyOnce("NOTE")
                 .endsWith("The move is safe.\n");
     }

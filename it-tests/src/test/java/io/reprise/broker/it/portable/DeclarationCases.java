@@ -1,6 +1,7 @@
 package io.reprise.broker.it.portable;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 import static org.awaitility.Awaitility.await;
 
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.function.ToLongBiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
@@ -136,6 +138,36 @@ interface DeclarationCases {
             if (!queue) {
                 context.unsubscribe(name);
             }
+            management.call(Operations.createRemoveOperation(address));
+        }
+    }
+
+    @Test
+    default void wildFlyCountsAndRemovesTheMessagesOfReprisesQueue() throws Exception {
+        ModelNode address = ServerSettingsCases.address("jms-queue", "counted");
+        try (ServerManagement management = ShippedServer.management();
+                var factory = coreFactory();
+                JMSContext context = factory.createContext(Installation.USER, Installation.PASSWORD)) {
+            declareQueue(management, "counted");
+            for (int n = 0; n < 10; n++) {
+                context.createProducer().setProperty("n", n).send(context.createQueue("counted"), "waits");
+            }
+            ToLongBiFunction<String, String> run = (name, filter) -> {
+                ModelNode operation = Operations.createOperation(name, address);
+                if (!filter.isEmpty()) {
+                    operation.get("filter").set(filter);
+                }
+                return management.call(operation).asLong();
+            };
+
+            assertThat(run.applyAsLong("count-messages", "")).isEqualTo(10);
+            assertThat(run.applyAsLong("count-messages", "n < 3 AND JMSPriority = 4"))
+                    .isEqualTo(3);
+            assertThatThrownBy(() -> run.applyAsLong("remove-messages", "n <"))
+                    .hasMessageContaining("reprise queue purge counted");
+            assertThat(run.applyAsLong("remove-messages", "n < 3")).isEqualTo(3);
+            assertThat(run.applyAsLong("remove-messages", "")).isEqualTo(7);
+            assertThat(Installation.client().depth("counted")).isZero();
             management.call(Operations.createRemoveOperation(address));
         }
     }

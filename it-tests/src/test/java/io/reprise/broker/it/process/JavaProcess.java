@@ -48,15 +48,17 @@ public final class JavaProcess implements AutoCloseable {
         return start(library + File.pathSeparator, List.of(), main, List.of());
     }
 
-    private static JavaProcess start(String classPathPrefix, List<String> options, Class<?> main, List<String> arguments) throws IOException {
+    private static JavaProcess start(
+            String classPathPrefix, List<String> options, Class<?> main, List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(optionsIn("test.jit.args").toList());
         command.addAll(options);
         command.add("-Dslf4j.internal.verbosity=ERROR");
         command.add("-cp");
-        command.add(classPathPrefix + Optional.ofNullable(System.getProperty("surefire.test.class.path"))
-                .orElse(System.getProperty("java.class.path")));
+        command.add(classPathPrefix
+                + Optional.ofNullable(System.getProperty("surefire.test.class.path"))
+                        .orElse(System.getProperty("java.class.path")));
         command.add(main.getName());
         command.addAll(arguments);
         String name = main.getSimpleName();

@@ -436,7 +436,8 @@ class SharedTransactionIT {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {OwnTransactionBean.BEGIN_FIRST, OwnTransactionBean.CONNECT_FIRST, OwnTransactionBean.REQUIRES_NEW})
+            strings = {OwnTransactionBean.BEGIN_FIRST, OwnTransactionBean.CONNECT_FIRST, OwnTransactionBean.REQUIRES_NEW
+            })
     void aCutCommitOfABeansOwnTransactionFailsTheDelivery(String way) {
         xaCommits.arm(Fault.CUT_BEFORE);
 

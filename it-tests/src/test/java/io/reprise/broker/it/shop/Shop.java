@@ -263,10 +263,7 @@ public final class Shop implements AutoCloseable {
                 tables.user(),
                 tables.password());
         return settings.withConfiguration(settings.configuration().with(datasource))
-                .withProperties(
-                        shared
-                                ? Map.of("reprise.sharedDataSource", DATASOURCE)
-                                : Map.of());
+                .withProperties(shared ? Map.of("reprise.sharedDataSource", DATASOURCE) : Map.of());
     }
 
     /** The manual's commands for XA recovery and MicroProfile Health, and the stock pool in place of the test kit's larger one. */

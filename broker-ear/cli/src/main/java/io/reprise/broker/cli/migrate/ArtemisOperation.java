@@ -11,10 +11,9 @@ import java.util.List;
  */
 record ArtemisOperation(String resource, List<String> names, String command) {
     static final List<ArtemisOperation> ALL = List.of(
-            queue("count-messages *-count messages-added", "reprise queue show QUEUE"),
+            queue("*-count messages-added", "reprise queue show QUEUE"),
             queue("list-consumers* list-message-counter*", "reprise queue show QUEUE"),
             queue("list-messages* list-scheduled-* list-delivering-*", "reprise queue browse QUEUE"),
-            queue("remove-messages", "reprise queue purge QUEUE"),
             queue("remove-message", "reprise message delete QUEUE ID"),
             queue("move-message*", "reprise message move QUEUE ID TO_QUEUE"),
             queue("expire-message*", "reprise message move QUEUE ID ExpiryQueue"),

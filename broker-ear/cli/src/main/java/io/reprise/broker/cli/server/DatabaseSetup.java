@@ -42,8 +42,9 @@ record DatabaseSetup(ServerTarget target, DatabaseUrl url, String user, String p
         return connected(connection -> {
             String version = connection.getMetaData().getDriverVersion();
             if (!version.matches(SUPPORTED_DRIVERS)) {
-                throw ExitCode.FAILED.failure(
-                        "The driver has version " + version + ". Use 3.5.9, a later 3.5, or 4.0, with --driver or as the deployment " + ServerState.DRIVER + ".");
+                throw ExitCode.FAILED.failure("The driver has version " + version
+                        + ". Use 3.5.9, a later 3.5, or 4.0, with --driver or as the deployment " + ServerState.DRIVER
+                        + ".");
             }
             target.report("Driver", "MariaDB Connector/J " + version);
             List<String> warnings = ServerCheck.run(connection);

@@ -153,7 +153,9 @@ final class DatasourceOptions {
                 .map(DeployedContent::path)
                 .filter(Files::isRegularFile)
                 .orElseGet(() -> {
-                    target.report("Warning", "the server keeps its driver, which is no deployed jar. The check uses the bundled one");
+                    target.report(
+                            "Warning",
+                            "the server keeps its driver, which is no deployed jar. The check uses the bundled one");
                     return driverJar();
                 });
     }

@@ -51,7 +51,7 @@ public enum ServerHook {
             "the deployment of beans that name Artemis's adapter or consume from a remote Artemis, and any deployment of the broker to a running server"),
     ARTEMIS(
             "Reads the configuration and the messages of the server's Artemis",
-            "the queues, settings and pauses that the messaging subsystem declares, and moving messages from and to Artemis"),
+            "the queues, settings and pauses that the messaging subsystem declares, count-messages and remove-messages, and moving messages from and to Artemis"),
     ARTEMIS_ACCEPTORS(
             "Reads the acceptors of the server's Artemis", "the list of Artemis's open acceptors in reprise status"),
     DEFAULT_FACTORY(

@@ -199,7 +199,8 @@ public final class GaleraMember {
     }
 
     private Connection connect() throws SQLException {
-        return DriverManager.getConnection(jdbcUrl("") + "?socketTimeout=30000&" + EmbeddedMariaDb.WITHOUT_TLS, EmbeddedMariaDb.USER, password);
+        return DriverManager.getConnection(
+                jdbcUrl("") + "?socketTimeout=30000&" + EmbeddedMariaDb.WITHOUT_TLS, EmbeddedMariaDb.USER, password);
     }
 
     private ChildProcess process() {

@@ -35,7 +35,8 @@ final class DataSourceSharing {
     /** Call this before the application is deployed. */
     void shareAs(String jndiName) {
         if (configuredByUser) {
-            throw new ExtensionConfigurationException("@SharedDataSource sets " + PROPERTY + ". Remove it from the server's JVM options");
+            throw new ExtensionConfigurationException(
+                    "@SharedDataSource sets " + PROPERTY + ". Remove it from the server's JVM options");
         }
         try {
             add(

@@ -58,7 +58,10 @@ public record ServerSettings(
 
     /** Points the broker's datasource at this database. */
     public ServerSettings withDatabase(EmbeddedMariaDb database) {
-        return withDatabase(database.jdbcUrl() + "?" + JDBC_OPTIONS + "&" + EmbeddedMariaDb.WITHOUT_TLS, database.user(), database.password());
+        return withDatabase(
+                database.jdbcUrl() + "?" + JDBC_OPTIONS + "&" + EmbeddedMariaDb.WITHOUT_TLS,
+                database.user(),
+                database.password());
     }
 
     /** Points the broker's datasource at this URL, which must include the driver options. */

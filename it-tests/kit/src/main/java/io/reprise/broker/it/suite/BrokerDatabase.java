@@ -22,6 +22,8 @@ public record BrokerDatabase(String url, String user, String password) {
         }
         EmbeddedMariaDb server = SharedDatabase.server();
         return new BrokerDatabase(
-                server.jdbcUrl(schema) + "?" + ServerSettings.JDBC_OPTIONS + "&" + EmbeddedMariaDb.WITHOUT_TLS, server.user(), server.password());
+                server.jdbcUrl(schema) + "?" + ServerSettings.JDBC_OPTIONS + "&" + EmbeddedMariaDb.WITHOUT_TLS,
+                server.user(),
+                server.password());
     }
 }
