@@ -56,7 +56,7 @@ public abstract class ShopBean {
         }
     }
 
-    /** Locks the row, and so also waits for an insert whose XA commit has reached the broker first. */
+    /** Locks the row, and so also waits for an insert whose XA commit was interrupted. */
     ShopOrder lock(String id) {
         return Objects.requireNonNull(
                 database.find(ShopOrder.class, Integer.valueOf(id), LockModeType.PESSIMISTIC_WRITE), "No order " + id);
