@@ -43,10 +43,14 @@
           <config-property-confidential>true</config-property-confidential>
         </config-property>
         <config-property>
-          <description>What an ObjectMessage may bring to life: classes and packages separated by commas, or *</description>
+          <description>Classes and packages that an ObjectMessage may deserialize, separated by commas, or *</description>
           <config-property-name>deserializationAllowList</config-property-name>
           <config-property-type>java.lang.String</config-property-type>
-          <config-property-value>*</config-property-value>
+        </config-property>
+        <config-property>
+          <description>Classes and packages that an ObjectMessage may not deserialize, separated by commas, or *</description>
+          <config-property-name>deserializationDenyList</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
         </config-property>
         <config-property>
           <description>Whether messages are sent directly that don't say otherwise by JMS_Reprise_DeliveryMode</description>
@@ -104,9 +108,14 @@
           <config-property-confidential>true</config-property-confidential>
         </config-property>
         <config-property>
+          <description>Classes and packages that an ObjectMessage may deserialize, separated by commas, or *</description>
           <config-property-name>deserializationAllowList</config-property-name>
           <config-property-type>java.lang.String</config-property-type>
-          <config-property-value>*</config-property-value>
+        </config-property>
+        <config-property>
+          <description>Classes and packages that an ObjectMessage may not deserialize, separated by commas, or *</description>
+          <config-property-name>deserializationDenyList</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
         </config-property>
         <config-property>
           <config-property-name>sendDirect</config-property-name>
@@ -158,9 +167,14 @@
           <config-property-confidential>true</config-property-confidential>
         </config-property>
         <config-property>
+          <description>Classes and packages that an ObjectMessage may deserialize, separated by commas, or *</description>
           <config-property-name>deserializationAllowList</config-property-name>
           <config-property-type>java.lang.String</config-property-type>
-          <config-property-value>*</config-property-value>
+        </config-property>
+        <config-property>
+          <description>Classes and packages that an ObjectMessage may not deserialize, separated by commas, or *</description>
+          <config-property-name>deserializationDenyList</config-property-name>
+          <config-property-type>java.lang.String</config-property-type>
         </config-property>
         <config-property>
           <config-property-name>sendDirect</config-property-name>

@@ -148,16 +148,4 @@ public abstract class RemoteActivationProperties extends LegacyActivationPropert
     public void setScheduledThreadPoolMaxSize(String value) {
         putProperty("scheduledThreadPoolMaxSize", value);
     }
-
-    public void setDeserializationDenyList(String value) {
-        putProperty("deserializationDenyList", value);
-    }
-
-    public void setDeserializationBlackList(String value) {
-        putProperty("deserializationBlackList", value);
-    }
-
-    public void setDeserializationWhiteList(String value) {
-        putProperty("deserializationWhiteList", value);
-    }
 }

@@ -153,6 +153,18 @@ public class RepriseActivationSpec extends RemoteActivationProperties implements
         putProperty("stopTimeout", value);
     }
 
+    public void setDeserializationDenyList(String value) {
+        putProperty("deserializationDenyList", value);
+    }
+
+    public void setDeserializationBlackList(String value) {
+        putProperty("deserializationBlackList", value);
+    }
+
+    public void setDeserializationWhiteList(String value) {
+        putProperty("deserializationWhiteList", value);
+    }
+
     public void setDeserializationAllowList(String value) {
         putProperty("deserializationAllowList", value);
     }

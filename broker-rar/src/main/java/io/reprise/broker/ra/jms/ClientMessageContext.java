@@ -8,7 +8,7 @@ import java.io.ObjectInputFilter;
 import org.apache.qpid.jms.JmsDestination;
 
 /** The {@link MessageContext} for the messages of one connection or message-driven bean. */
-public record ClientMessageContext(DeserializationAllowList allowList) implements MessageContext {
+public record ClientMessageContext(DeserializationPolicy deserialization) implements MessageContext {
     @Override
     public JmsDestination destinationOf(TopicName topic) {
         return Destinations.of(topic);
@@ -26,7 +26,7 @@ public record ClientMessageContext(DeserializationAllowList allowList) implement
 
     @Override
     public ObjectInputFilter objectFilter() {
-        return allowList.filter();
+        return deserialization.filter();
     }
 
     @Override

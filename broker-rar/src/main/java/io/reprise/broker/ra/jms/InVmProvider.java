@@ -62,7 +62,7 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
             JmsConnectionInfo connection,
             Executor executor,
             ConnectionSettings settings) {
-        super(vpn.name(), new MessageFactory(new ClientMessageContext(settings.allowList())));
+        super(vpn.name(), new MessageFactory(new ClientMessageContext(settings.deserialization())));
         this.vpn = vpn;
         this.binding = binding;
         this.connection = connection;
@@ -75,7 +75,7 @@ final class InVmProvider extends ImmediateProvider implements ListenerDelivery.F
     }
 
     MessageContext messageContext() {
-        return new ClientMessageContext(settings.allowList());
+        return new ClientMessageContext(settings.deserialization());
     }
 
     XaEnlistment branch() {

@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.outbound;
 
+import io.reprise.broker.ra.jms.DeserializationPolicy;
 import io.reprise.broker.ra.jms.FactoryOverloads;
 import io.reprise.broker.ra.jms.RepriseConnectionFactory;
 import jakarta.jms.Connection;
@@ -98,6 +99,10 @@ public final class ManagedJmsConnectionFactory extends FactoryOverloads implemen
     @Override
     public @Nullable Reference getReference() {
         return reference;
+    }
+
+    public DeserializationPolicy deserialization() {
+        return managedFactory.settings().deserialization();
     }
 
     public String vpnName() {

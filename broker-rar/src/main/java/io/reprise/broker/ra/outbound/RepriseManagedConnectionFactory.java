@@ -8,10 +8,12 @@ import io.reprise.broker.model.spi.StartProgress;
 import io.reprise.broker.model.spi.StartupWait;
 import io.reprise.broker.model.spi.artemis.FactoryProperties;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.ra.artemis.ClassLists;
+import io.reprise.broker.ra.artemis.FactoryLists;
 import io.reprise.broker.ra.environment.AdapterEnvironmentProvider;
 import io.reprise.broker.ra.environment.Login;
 import io.reprise.broker.ra.jms.ConnectionSettings;
-import io.reprise.broker.ra.jms.DeserializationAllowList;
+import io.reprise.broker.ra.jms.DeserializationPolicy;
 import jakarta.resource.NotSupportedException;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ConnectionManager;
@@ -30,6 +32,7 @@ import java.lang.System.Logger;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import javax.security.auth.Subject;
@@ -52,7 +55,8 @@ public class RepriseManagedConnectionFactory
     private String clientId = "";
     private String userName = "";
     private String password = "";
-    private String deserializationAllowList = "*";
+    private @Nullable String deserializationAllowList;
+    private @Nullable String deserializationDenyList;
     private boolean sendDirect;
     private boolean tracking = true;
     private String connectionMode = ConnectionMode.LOCAL_TRANSACTIONS.toString();
@@ -222,12 +226,28 @@ public class RepriseManagedConnectionFactory
     }
 
     /** Returns the comma-separated classes and packages that an ObjectMessage may contain; {@code *} for all. */
-    public String getDeserializationAllowList() {
+    public @Nullable String getDeserializationAllowList() {
         return deserializationAllowList;
     }
 
     public void setDeserializationAllowList(String value) {
         deserializationAllowList = value;
+    }
+
+    public void setDeserializationWhiteList(String value) {
+        setDeserializationAllowList(value);
+    }
+
+    public @Nullable String getDeserializationDenyList() {
+        return deserializationDenyList;
+    }
+
+    public void setDeserializationDenyList(String value) {
+        deserializationDenyList = value;
+    }
+
+    public void setDeserializationBlackList(String value) {
+        setDeserializationDenyList(value);
     }
 
     /** Returns whether messages are sent as direct messages unless they set {@code JMS_Reprise_DeliveryMode}. */
@@ -307,7 +327,8 @@ public class RepriseManagedConnectionFactory
                 && clientId.equals(that.clientId)
                 && userName.equals(that.userName)
                 && password.equals(that.password)
-                && deserializationAllowList.equals(that.deserializationAllowList)
+                && Objects.equals(deserializationAllowList, that.deserializationAllowList)
+                && Objects.equals(deserializationDenyList, that.deserializationDenyList)
                 && connectionMode.equals(that.connectionMode)
                 && startupTimeout.equals(that.startupTimeout)
                 && tracking == that.tracking
@@ -320,10 +341,19 @@ public class RepriseManagedConnectionFactory
     }
 
     ConnectionSettings settings() {
+        FactoryLists replaced = isUnmanaged() ? FactoryLists.PLAIN : FactoryLists.POOLED;
         return new ConnectionSettings(
                 clientId.isEmpty() ? null : clientId,
-                DeserializationAllowList.parse(deserializationAllowList),
+                new DeserializationPolicy(ClassLists.of(deserializationAllowList, deserializationDenyList), replaced),
                 sendDirect);
+    }
+
+    private boolean isUnmanaged() {
+        try {
+            return ConnectionMode.parse(connectionMode) == ConnectionMode.UNMANAGED;
+        } catch (InvalidPropertyException e) {
+            throw new IllegalStateException("The mode was checked when the factory was created", e);
+        }
     }
 
     AdapterEnvironmentProvider adapter() {

@@ -42,6 +42,12 @@ public record ServerObject(@Nullable Object value) {
         }
     }
 
+    /** Whether it has a public method of this name. */
+    public boolean hasMethod(String name) {
+        return Stream.of(as(Object.class).getClass().getMethods())
+                .anyMatch(method -> method.getName().equals(name));
+    }
+
     /** Calls the public method of this name that accepts the arguments. */
     public ServerObject call(String name, @Nullable Object... arguments) {
         Object target = as(Object.class);

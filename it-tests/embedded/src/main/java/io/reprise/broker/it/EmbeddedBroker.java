@@ -27,7 +27,7 @@ import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.ra.adapter.WireProtocols;
 import io.reprise.broker.ra.jms.ConnectionSettings;
-import io.reprise.broker.ra.jms.DeserializationAllowList;
+import io.reprise.broker.ra.jms.DeserializationPolicy;
 import io.reprise.broker.ra.jms.RepriseConnectionFactory;
 import io.reprise.broker.ra.jms.RepriseQueue;
 import io.reprise.broker.ra.jms.RepriseTopic;
@@ -225,7 +225,7 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     /** Returns a factory whose connections have a configured client id. Only one of them can be open at a time. */
     public ConnectionFactory connectionFactory(String vpn, String clientId) {
-        ConnectionSettings settings = new ConnectionSettings(clientId, DeserializationAllowList.EVERYTHING, false);
+        ConnectionSettings settings = new ConnectionSettings(clientId, DeserializationPolicy.DEFAULT, false);
         return new RepriseConnectionFactory(() -> broker, vpn, settings, threads.forClients());
     }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.reprise.broker.it.manual.ClientExample;
+import io.reprise.broker.it.portable.app.ListedClassesBean;
+import io.reprise.broker.it.portable.app.ListedClassesServlet;
 import io.reprise.broker.it.server.ServerManagement;
 import io.reprise.broker.it.setup.Installation;
 import io.reprise.broker.it.setup.ShippedServer;
@@ -23,6 +25,7 @@ import org.jboss.arquillian.container.test.api.TargetsContainer;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.dmr.ModelNode;
+import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -64,6 +67,13 @@ class OnRepriseIT extends PortableApplications implements DeclarationCases, Logi
         installation = new Installation(ShippedServer.unpack());
         NamedAdapters.configureServer();
         RemoteClient.addHttpsFactory();
+        Map<String, String> blocked =
+                Map.of("activemq-ra", "java.util.BitSet", "InVmConnectionFactory", "java.util.Random");
+        for (Map.Entry<String, String> each : blocked.entrySet()) {
+            String factory = "connection-factory name=\"" + each.getKey() + "\"";
+            ShippedServer.editConfiguration(
+                    factory, factory + " deserialization-block-list=\"" + each.getValue() + "\"");
+        }
         installation.offline("reprise-setup.cli").assertSuccess();
         installation.addUser();
     }
@@ -124,6 +134,19 @@ class OnRepriseIT extends PortableApplications implements DeclarationCases, Logi
                 CommandCases.commands().addClass(FactoryOnReprise.class).setManifest(Archives.WHOLE_ADAPTER_MANIFEST);
 
         CommandCases.whileDeployed(application, () -> CommandCases.assertConverses(OWN_FACTORY));
+    }
+
+    @Test
+    void theDeserializationListsOfTheReplacedFactoriesApply() throws Throwable {
+        WebArchive application = ShrinkWrap.create(WebArchive.class, "commands.war")
+                .addClasses(ListedClassesServlet.class, ListedClassesBean.class);
+        String receivers = "pooled refused Random, plain BitSet refused";
+
+        CommandCases.whileDeployed(application, () -> {
+            ShippedServer.reload();
+            assertThat(new ApplicationClient("/commands/listed").run(""))
+                    .containsExactly(receivers, receivers, "bean refused Random");
+        });
     }
 
     @Test

@@ -161,6 +161,7 @@ record ConnectionChecks(ServerFile configuration, SecurityChecks security, Repor
                 inVmConnector(server, factory).orElseThrow().raw("server-id").strip();
         FACTORY_SETTINGS.stream()
                 .filter(factory::has)
+                .filter(setting -> !(stock && setting.startsWith("deserialization-")))
                 .forEach(setting -> report.problem(
                         factory.file(),
                         new Finding(

@@ -16,10 +16,6 @@ final class IgnoredProperties {
                     "Messages are acknowledged after onMessage, so a failed one is delivered again.",
                     "Replace the property with maxRedelivery=1."),
             new Rule(
-                    List.of("deserializationDenyList", "deserializationBlackList", "deserializationWhiteList"),
-                    "The list does not restrict the classes that an ObjectMessage deserializes.",
-                    "Replace the property with deserializationAllowList."),
-            new Rule(
                     List.of("queuePrefix", "topicPrefix", "enable1xPrefixes"),
                     "No prefix is added to the names of destinations.",
                     "Remove the property, and name the destination as its senders do."),

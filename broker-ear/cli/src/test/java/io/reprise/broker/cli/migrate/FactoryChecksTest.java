@@ -115,7 +115,7 @@ class FactoryChecksTest {
                         fix -> assertThat(fix).startsWith("client-id: ").contains("clientId"),
                         fix -> assertThat(fix)
                                 .startsWith("deserialization-block-list: ")
-                                .contains("deserializationAllowList"),
+                                .contains("deserializationDenyList"),
                         fix -> assertThat(fix).startsWith("max-pool-size: ").contains("maxPoolSize"),
                         fix -> assertThat(fix).startsWith("durable: Remove it"));
         assertThat(aboutFactories(report.notes())).contains("connectors It has no effect");

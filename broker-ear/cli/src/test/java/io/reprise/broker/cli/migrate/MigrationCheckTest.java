@@ -72,6 +72,12 @@ class MigrationCheckTest {
     }
 
     @Test
+    void aDeserializationListOfAStockFactoryCarriesOver() {
+        assertThat(problems(SAFE.replace("name=\"activemq-ra\"", "name='activemq-ra' deserialization-block-list='a'")))
+                .isEmpty();
+    }
+
+    @Test
     void byteOrderMarkAndWindowsLineEndsAreAccepted() {
         assertThat(problems("\uFEFF" + SAFE.replace("\n", "\r\n"))).isEmpty();
     }
@@ -236,8 +242,8 @@ class MigrationCheckTest {
         "preAcknowledge, ${early:false}, 0",
         "enable1xPrefixes, ${old:false}, 0",
         "preAcknowledge, true, 1",
-        "deserializationDenyList, com.shop, 1",
-        "deserializationWhiteList, com.shop, 1",
+        "deserializationDenyList, com.shop, 0",
+        "deserializationWhiteList, com.shop, 0",
         "queuePrefix, eu., 1",
         "jndiParams, password=${secret}, 1",
         "consumerMaxRate, 2, 0",

@@ -13,6 +13,9 @@ public final class FactoryProperties {
             "clientId",
             "connectionMode",
             "deserializationAllowList",
+            "deserializationBlackList",
+            "deserializationDenyList",
+            "deserializationWhiteList",
             "password",
             "sendDirect",
             "startupTimeout",
@@ -28,16 +31,16 @@ public final class FactoryProperties {
     public static final String NO_EFFECT =
             "It has no effect: the factory connects to Reprise inside this server, and the definition's own elements give its name and transactions.";
 
-    private static final String TO_ALLOW_LIST =
-            "Replace it with deserializationAllowList, which names the classes and packages to admit.";
+    private static final String TO_ALLOW_LIST = "Rename it to deserializationAllowList.";
+    private static final String TO_DENY_LIST = "Rename it to deserializationDenyList.";
     private static final Map<String, String> FIXES = Map.ofEntries(
             Map.entry("client-id", "Rename it to clientId."),
             Map.entry("max-pool-size", "Use the definition's element maxPoolSize."),
             Map.entry("min-pool-size", "Use the definition's element minPoolSize."),
             Map.entry("deserialization-allow-list", TO_ALLOW_LIST),
             Map.entry("deserialization-white-list", TO_ALLOW_LIST),
-            Map.entry("deserialization-block-list", TO_ALLOW_LIST),
-            Map.entry("deserialization-black-list", TO_ALLOW_LIST),
+            Map.entry("deserialization-block-list", TO_DENY_LIST),
+            Map.entry("deserialization-black-list", TO_DENY_LIST),
             Map.entry(
                     "allow-local-transactions",
                     "Replace it with connectionMode=local-transactions if it is true, and otherwise with connectionMode=managed."),

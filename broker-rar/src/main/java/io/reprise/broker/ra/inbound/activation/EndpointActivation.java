@@ -263,7 +263,7 @@ public final class EndpointActivation implements Activation, ManagedActivation, 
             return new BoundFlow(
                     new FlowDelivery(flow, settings.delivery().maxSession(), sessionThreads, lifecycle::sessionClosed),
                     pause,
-                    presenters.boundTo(flow, calls, pause),
+                    presenters.boundTo(flow, endpoint.deserialization(), calls, pause),
                     broker.coordination().isPresent());
         }
 

@@ -21,6 +21,7 @@ import io.reprise.broker.ra.inbound.destination.ResolvedDestination.Source;
 import io.reprise.broker.ra.inbound.settings.ActivationProperty;
 import io.reprise.broker.ra.inbound.settings.ActivationSettings;
 import io.reprise.broker.ra.jms.DeclaredQueues;
+import io.reprise.broker.ra.jms.DeserializationPolicy;
 import io.reprise.broker.ra.live.LiveFlow;
 import io.reprise.broker.ra.live.ResumePosition;
 import jakarta.resource.spi.InvalidPropertyException;
@@ -209,6 +210,11 @@ public final class EndpointBinding {
     public String leftoverSubscriptions() {
         LeftoverReport current = leftovers;
         return current == null ? "" : current.refresh();
+    }
+
+    public DeserializationPolicy deserialization() {
+        String factory = settings.identity().connectionFactoryLookup();
+        return new DeserializationPolicy(settings.delivery().classLists(), () -> resolver.classListsOf(factory));
     }
 
     /** Returns the property by which the bean asks for another broker, if any. */

@@ -10,6 +10,8 @@ import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.VpnName;
 import io.reprise.broker.ra.artemis.ArtemisNames;
+import io.reprise.broker.ra.artemis.ClassLists;
+import io.reprise.broker.ra.artemis.FactoryLists;
 import io.reprise.broker.ra.inbound.destination.ResolvedDestination.Origin;
 import io.reprise.broker.ra.inbound.destination.ResolvedDestination.Source;
 import io.reprise.broker.ra.inbound.settings.ActivationProperty;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.naming.NamingException;
 import org.jspecify.annotations.Nullable;
 
@@ -100,6 +103,22 @@ public final class DestinationResolver {
         return isForeignFactory(identity.connectionFactoryLookup())
                 ? Optional.of(ActivationProperty.CONNECTION_FACTORY_LOOKUP)
                 : identity.remoteProperty();
+    }
+
+    /** Returns the deserialization lists behind a bean: those of the factory that it names, or else those of the server's adapter. */
+    public List<ClassLists> classListsOf(String connectionFactory) {
+        if (connectionFactory.isEmpty()) {
+            return FactoryLists.POOLED.get();
+        }
+        try {
+            Object bound = naming.lookup(connectionFactory);
+            return bound instanceof ManagedJmsConnectionFactory own
+                    ? own.deserialization().effective()
+                    : List.of(FactoryLists.of(bound));
+        } catch (NamingException notBoundYet) {
+            return Stream.concat(FactoryLists.POOLED.get().stream(), FactoryLists.PLAIN.get().stream())
+                    .toList();
+        }
     }
 
     public boolean isForeignFactory(String name) {

@@ -1,7 +1,7 @@
 package io.reprise.broker.ra.inbound.session;
 
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
-import io.reprise.broker.ra.jms.DeserializationAllowList;
+import io.reprise.broker.ra.jms.DeserializationPolicy;
 import io.reprise.broker.ra.live.LiveFlow;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 
@@ -9,7 +9,7 @@ import jakarta.resource.spi.endpoint.MessageEndpointFactory;
 public record BoundBean(
         ConsumerFlow flow,
         MessageEndpointFactory factory,
-        DeserializationAllowList allowList,
+        DeserializationPolicy deserialization,
         BeanCalls calls,
         Presenter.OutcomeListener outcomes) {
 

@@ -150,7 +150,7 @@ final class DeliveryBatch implements BeanEndpoint.Messages, AutoCloseable {
         Delivery delivery = current();
         bodyBytes += delivery.message().bodyLength();
         session.limit().rate().countDelivery();
-        ClientMessageContext context = new ClientMessageContext(last().bean().allowList());
+        ClientMessageContext context = new ClientMessageContext(last().bean().deserialization());
         return delivery.doubted() && mayHaveFailedUncounted()
                 ? InboundMessages.redelivered(delivery, context)
                 : InboundMessages.of(delivery, context);

@@ -19,6 +19,7 @@ import io.reprise.broker.ra.inbound.settlement.DupsOkSettlement;
 import io.reprise.broker.ra.inbound.settlement.LiveSettlement;
 import io.reprise.broker.ra.inbound.settlement.Settlement;
 import io.reprise.broker.ra.inbound.settlement.TransactedSettlement;
+import io.reprise.broker.ra.jms.DeserializationPolicy;
 import io.reprise.broker.ra.server.ServerDeployment;
 import io.reprise.broker.ra.shared.SharedDataSource;
 import io.reprise.broker.ra.shared.SharingSettings;
@@ -133,8 +134,12 @@ public final class PresenterFactory {
                         .equals(other.sharedDataSource().map(SharedDataSource::settings));
     }
 
-    public BoundBean boundTo(ConsumerFlow flow, BeanCalls calls, Presenter.OutcomeListener outcomes) {
-        return new BoundBean(flow, factory, settings.allowList(), calls, outcomes);
+    public BoundBean boundTo(
+            ConsumerFlow flow,
+            DeserializationPolicy deserialization,
+            BeanCalls calls,
+            Presenter.OutcomeListener outcomes) {
+        return new BoundBean(flow, factory, deserialization, calls, outcomes);
     }
 
     public Presenter create(CreditReceiver receiver, SessionTurns.Seat seat, FlowContext flow) {

@@ -12,8 +12,8 @@ import io.reprise.broker.model.selector.SelectorParser;
 import io.reprise.broker.model.spi.transfer.SubscriberText;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.vpn.VpnName;
+import io.reprise.broker.ra.artemis.ClassLists;
 import io.reprise.broker.ra.environment.Login;
-import io.reprise.broker.ra.jms.DeserializationAllowList;
 import io.reprise.broker.ra.jms.options.ReplayOptions;
 import io.reprise.broker.ra.live.LiveSubscriptionSpec;
 import io.reprise.broker.ra.shared.SharingSettings;
@@ -275,7 +275,9 @@ public final class ActivationParser {
                 unconfirmed(),
                 rawProperties.duration(TRANSACTION_TIMEOUT),
                 rawProperties.duration(STOP_TIMEOUT),
-                rawProperties.parseOrDefault(DESERIALIZATION_ALLOW_LIST, DeserializationAllowList::parse),
+                ClassLists.of(
+                        rawProperties.text(DESERIALIZATION_ALLOW_LIST).orElse(null),
+                        rawProperties.text(DESERIALIZATION_DENY_LIST).orElse(null)),
                 rawProperties.text(SHARED_DATA_SOURCE),
                 rawProperties.flagIfSet(SHARED_DATA_SOURCE_REQUIRED));
     }

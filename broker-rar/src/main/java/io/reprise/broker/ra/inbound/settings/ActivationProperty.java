@@ -151,8 +151,14 @@ public enum ActivationProperty {
             "How long undeploying waits for running deliveries."),
     DESERIALIZATION_ALLOW_LIST(
             "deserializationAllowList",
-            described("classes and packages, separated by commas; `*`").byDefault("*"),
-            "Classes that an ObjectMessage may deserialize."),
+            described("classes and packages, separated by commas; `*`").defaultIs("the server's; otherwise `*`"),
+            "Classes that an ObjectMessage [may deserialize](../jakarta-messaging.md#objects-in-messages).",
+            "deserializationWhiteList"),
+    DESERIALIZATION_DENY_LIST(
+            "deserializationDenyList",
+            described("classes and packages, separated by commas; `*`").defaultIs("the server's"),
+            "Classes that an ObjectMessage may not deserialize, even if they are allowed.",
+            "deserializationBlackList"),
     USE_JNDI(
             "useJNDI",
             flag().byDefault(true),

@@ -11,8 +11,8 @@ import io.reprise.broker.model.spi.consumer.UnconfirmedMessages;
 import io.reprise.broker.model.spi.management.ActivationView;
 import io.reprise.broker.model.spi.transfer.SubscriberText;
 import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.ra.artemis.ClassLists;
 import io.reprise.broker.ra.environment.Login;
-import io.reprise.broker.ra.jms.DeserializationAllowList;
 import io.reprise.broker.ra.jms.options.ReplayOptions;
 import io.reprise.broker.ra.live.LiveSubscriptionSpec;
 import java.time.Duration;
@@ -82,10 +82,14 @@ public record ActivationSettings(
                 + ", failurePauseInterval=" + pause.interval() + ", outageExceptions="
                 + pause.outageExceptions().names() + ", rejectExceptions="
                 + pause.rejectExceptions().names()
-                + ", deserializationAllowList="
-                + (delivery.allowList().everything()
-                        ? "*"
-                        : delivery.allowList().prefixes());
+                + delivery.classLists()
+                        .allowed()
+                        .map(list -> ", deserializationAllowList=" + list)
+                        .orElse("")
+                + delivery.classLists()
+                        .denied()
+                        .map(list -> ", deserializationDenyList=" + list)
+                        .orElse("");
     }
 
     /**
@@ -166,7 +170,7 @@ public record ActivationSettings(
             Unconfirmed unconfirmed,
             Duration transactionTimeout,
             Duration stopTimeout,
-            DeserializationAllowList allowList,
+            ClassLists classLists,
             Optional<String> sharedDataSource,
             Optional<Boolean> sharedDataSourceRequired) {
 

@@ -30,7 +30,7 @@ import io.reprise.broker.ra.inbound.settlement.FlowCommits;
 import io.reprise.broker.ra.inbound.settlement.InterruptedCommits;
 import io.reprise.broker.ra.inbound.settlement.Settlement;
 import io.reprise.broker.ra.inbound.settlement.TransactedSettlement;
-import io.reprise.broker.ra.jms.DeserializationAllowList;
+import io.reprise.broker.ra.jms.DeserializationPolicy;
 import io.reprise.broker.ra.xa.BranchRegistry;
 import io.reprise.broker.ra.xa.VpnAccess;
 import jakarta.ejb.EJBException;
@@ -529,7 +529,7 @@ class SessionDeliveryTest {
                     new BoundBean(
                             Objects.requireNonNull(flow),
                             container,
-                            DeserializationAllowList.EVERYTHING,
+                            DeserializationPolicy.DEFAULT,
                             calls,
                             (delivered, outcome) -> {}),
                     List::of);

@@ -9,9 +9,10 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.message.PublisherStamp;
 import io.reprise.broker.model.topic.TopicName;
+import io.reprise.broker.ra.artemis.ClassLists;
 import io.reprise.broker.ra.fake.SampleDelivery;
 import io.reprise.broker.ra.jms.ClientMessageContext;
-import io.reprise.broker.ra.jms.DeserializationAllowList;
+import io.reprise.broker.ra.jms.DeserializationPolicy;
 import io.reprise.broker.ra.jms.RepriseQueue;
 import io.reprise.broker.ra.jms.RepriseTopic;
 import jakarta.jms.BytesMessage;
@@ -40,8 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that JMS messages survive conversion to the stored form and back, and share no mutable state with it. */
 final class ConversionTest {
-    private final MessageFactory factory =
-            new MessageFactory(new ClientMessageContext(DeserializationAllowList.EVERYTHING));
+    private final MessageFactory factory = new MessageFactory(new ClientMessageContext(DeserializationPolicy.DEFAULT));
 
     private static Message store(jakarta.jms.Message message) throws JMSException {
         JmsMessage outbound = (JmsMessage) message;
@@ -56,8 +56,7 @@ final class ConversionTest {
     }
 
     private static jakarta.jms.Message receive(Message stored) {
-        return InboundMessages.of(
-                SampleDelivery.of(stored), new ClientMessageContext(DeserializationAllowList.EVERYTHING));
+        return InboundMessages.of(SampleDelivery.of(stored), new ClientMessageContext(DeserializationPolicy.DEFAULT));
     }
 
     private static jakarta.jms.Message roundTrip(jakarta.jms.Message message) throws JMSException {
@@ -196,8 +195,8 @@ final class ConversionTest {
     @Test
     void classOutsideTheAllowListIsNotDeserialized() throws JMSException {
         Message stored = store(factory.createObjectMessage(new BigDecimal("1.5")));
-        var allowed = DeserializationAllowList.parse("java.math");
-        var others = DeserializationAllowList.parse("java.util, io.example.Order");
+        var allowed = allowing("java.math");
+        var others = allowing("java.util, io.example.Order");
 
         assertThat(((ObjectMessage) InboundMessages.of(SampleDelivery.of(stored), new ClientMessageContext(allowed)))
                         .getObject())
@@ -213,8 +212,8 @@ final class ConversionTest {
     void allowListThatAdmitsArtemissDestinationsAdmitsTheirCounterparts(String list, boolean admitted)
             throws JMSException {
         Message stored = store(factory.createObjectMessage(new RepriseQueue("orders")));
-        ObjectMessage received = (ObjectMessage) InboundMessages.of(
-                SampleDelivery.of(stored), new ClientMessageContext(DeserializationAllowList.parse(list)));
+        ObjectMessage received =
+                (ObjectMessage) InboundMessages.of(SampleDelivery.of(stored), new ClientMessageContext(allowing(list)));
 
         if (admitted) {
             assertThat(received.getObject()).isEqualTo(new RepriseQueue("orders"));
@@ -223,21 +222,8 @@ final class ConversionTest {
         }
     }
 
-    @Test
-    void allowListMatchesClassesAndPackages() {
-        var list = DeserializationAllowList.parse("java.util,java.math.BigDecimal");
-
-        assertThat(list.allows(java.util.concurrent.TimeUnit.class)).isTrue();
-        assertThat(list.allows(BigDecimal[].class)).isTrue();
-        assertThat(list.allows(int[].class)).isTrue();
-        assertThat(list.allows(String.class)).isTrue();
-        assertThat(list.allows(java.math.BigInteger.class)).isFalse();
-        assertThat(DeserializationAllowList.parse("").allows(java.util.ArrayList.class))
-                .isFalse();
-        assertThat(DeserializationAllowList.parse(" * ").allows(java.math.BigInteger.class))
-                .isTrue();
-        assertThat(DeserializationAllowList.parse("java.uti").allows(java.util.ArrayList.class))
-                .isFalse();
+    private static DeserializationPolicy allowing(String list) {
+        return new DeserializationPolicy(ClassLists.of(list, null), List::of);
     }
 
     @Test
@@ -268,7 +254,7 @@ final class ConversionTest {
 
         var received = InboundMessages.of(
                 new SampleDelivery(stored, 9, 5_100, 7_100, 3),
-                new ClientMessageContext(DeserializationAllowList.EVERYTHING));
+                new ClientMessageContext(DeserializationPolicy.DEFAULT));
 
         assertThat(received.getJMSDestination()).isEqualTo(new RepriseQueue("orders"));
         assertThat(received.getJMSReplyTo()).isEqualTo(new RepriseTopic("answers/1"));
@@ -305,7 +291,7 @@ final class ConversionTest {
     private static long expiration(Message stored, long onEndpointMillis) throws JMSException {
         return InboundMessages.of(
                         new SampleDelivery(stored, 1, 1_000, onEndpointMillis, 1),
-                        new ClientMessageContext(DeserializationAllowList.EVERYTHING))
+                        new ClientMessageContext(DeserializationPolicy.DEFAULT))
                 .getJMSExpiration();
     }
 

@@ -4,7 +4,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.ra.fake.SampleDelivery;
 import io.reprise.broker.ra.jms.ClientMessageContext;
-import io.reprise.broker.ra.jms.DeserializationAllowList;
+import io.reprise.broker.ra.jms.DeserializationPolicy;
 import io.reprise.broker.ra.jms.RepriseQueue;
 import jakarta.jms.JMSException;
 import jakarta.jms.TextMessage;
@@ -23,7 +23,7 @@ public final class MessageCost {
     private MessageCost() {}
 
     public static void main(String[] arguments) throws JMSException {
-        MessageFactory factory = new MessageFactory(new ClientMessageContext(DeserializationAllowList.EVERYTHING));
+        MessageFactory factory = new MessageFactory(new ClientMessageContext(DeserializationPolicy.DEFAULT));
         for (int round = 0; round < 8; round++) {
             measure(
                     "create text message, 3 properties, headers",
@@ -57,8 +57,8 @@ public final class MessageCost {
 
     private static int read(byte[] stored, boolean copied) throws JMSException {
         SampleDelivery delivery = SampleDelivery.of(MessageCodec.decode(stored));
-        TextMessage message = (TextMessage)
-                InboundMessages.of(delivery, new ClientMessageContext(DeserializationAllowList.EVERYTHING));
+        TextMessage message =
+                (TextMessage) InboundMessages.of(delivery, new ClientMessageContext(DeserializationPolicy.DEFAULT));
         if (copied) {
             message = ((JmsTextMessage) message).copy();
         }
