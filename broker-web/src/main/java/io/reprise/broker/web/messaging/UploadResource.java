@@ -12,6 +12,7 @@ import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.request.QueryParameters;
+import io.reprise.broker.web.request.RequestBodies;
 import io.reprise.broker.web.request.TraceHeaders;
 import io.reprise.broker.web.security.Callers;
 import io.reprise.broker.web.security.RequestRoles;
@@ -56,8 +57,7 @@ public final class UploadResource extends EngineResource {
             @PathParam("vpn") String name,
             @Context UriInfo uri,
             @Context HttpHeaders requestHeaders,
-            @Context HttpServletRequest request)
-            throws IOException {
+            @Context HttpServletRequest request) {
         QueryParameters.requireNone(uri);
         VpnSpi vpn = Callers.vpn(broker(), routing, name, request);
         ClientConnection.allowRequestBytes((long) MAX_DOCUMENT_BYTES + LargeBody.MAX_BYTES);
@@ -72,8 +72,11 @@ public final class UploadResource extends EngineResource {
             requireRightToRestore(headers, name);
             try (BodyUpload upload = new BodyUpload(vpn, headers)) {
                 copy(in, length, upload, charged);
+                RequestBodies.requireWhole(charged.readBytes());
                 return PublishResource.publish(vpn, upload.finish());
             }
+        } catch (IOException cutOff) {
+            throw RequestBodies.incomplete();
         }
     }
 

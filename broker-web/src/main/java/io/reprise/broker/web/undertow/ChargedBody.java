@@ -29,6 +29,7 @@ public final class ChargedBody extends FilterInputStream {
     private final MemoryAccount memory;
     private final int copies;
     private long unchargedBytes;
+    private long readBytes;
     private volatile @Nullable String shedReason;
     private volatile boolean reading;
     private volatile long readBeganNanos;
@@ -58,9 +59,14 @@ public final class ChargedBody extends FilterInputStream {
         reading = true;
         int read = super.read(into, offset, length);
         reading = false;
+        readBytes += Math.max(0, read);
         memory.add((long) copies * read);
         memory.relieve();
         return read;
+    }
+
+    public long readBytes() {
+        return readBytes;
     }
 
     /** Counts the heap of objects that are made from the body. Throws {@code BACK_PRESSURE} if the budget reclaims the memory. */

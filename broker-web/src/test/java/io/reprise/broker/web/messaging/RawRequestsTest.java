@@ -12,13 +12,19 @@ import io.reprise.broker.web.ConnectionCutter;
 import io.reprise.broker.web.ConnectionCutter.Moment;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.error.AnyExceptionMapper;
+import io.undertow.Undertow;
+import io.undertow.UndertowOptions;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,6 +35,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests raw HTTP requests: unusual framing, truncated requests and conflicting headers. */
 @Timeout(60)
 class RawRequestsTest {
+    // The frame types and flags of HTTP/2 [RFC 9113 §6].
+    private static final int DATA = 0;
+    private static final int HEADERS = 1;
+    private static final int RST_STREAM = 3;
+    private static final int SETTINGS = 4;
+    private static final int END_STREAM = 1;
+    private static final int END_HEADERS = 4;
+
     private static final String TOPIC = "rest/v1/default/TOPIC/a";
     private static final String EVENT =
             "{\"specversion\":\"1.0\",\"id\":\"1\",\"source\":\"/s\",\"type\":\"t\",\"data\":1}";
@@ -213,5 +227,70 @@ class RawRequestsTest {
 
             await().until(() -> published().size() == 2);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            rest/v1/default/TOPIC/a           | half
+            rest/v1/default/TOPIC/a           | ''
+            rest/v1/default/TOPIC/a%20b       | half
+            rest/produce?subject=a            | half
+            rest/v1/default                   | {"messages":[{"destination":"/TOPIC/a","body":"x"}]}
+            rest/upload/default               | {"destination":"/QUEUE/q","bodyKind":"bytes","bodyLength":1}~x
+            rest/v1/default/QUEUE/q/consumers | {}
+            """)
+    void anHttp2BodyThatEndsBeforeItsDeclaredLengthHasNoEffect(String path, String body) throws IOException {
+        sendOverHttp2(path, "content-length=1000", body, DATA, END_STREAM, "");
+        sendOverHttp2(path, "content-length=1000", body, RST_STREAM, 0, "\0\0\0\0");
+        sendOverHttp2(path, "x-length=undeclared", body, RST_STREAM, 0, "\0\0\0\0");
+
+        assertNothingHappened();
+    }
+
+    /** Sends the last frame when the application waits for more of the body, and returns when it has handled the request. */
+    private void sendOverHttp2(String path, String length, String body, int lastType, int lastFlags, String lastPayload)
+            throws IOException {
+        Undertow listener = Undertow.builder()
+                .addHttpListener(0, "localhost")
+                .setServerOption(UndertowOptions.ENABLE_HTTP2, true)
+                .setHandler(server.handler())
+                .build();
+        listener.start();
+        InetSocketAddress address =
+                (InetSocketAddress) listener.getListenerInfo().get(0).getAddress();
+        try (Socket socket = new Socket(address.getAddress(), address.getPort())) {
+            DataOutputStream out = new DataOutputStream(socket.getOutputStream());
+            out.writeBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
+            writeFrame(out, SETTINGS, 0, 0, "");
+            String headers = Stream.of(
+                            ":method=POST",
+                            ":scheme=http",
+                            ":authority=localhost",
+                            ":path=/reprise/" + path,
+                            "authorization=" + server.as("client").authorization(),
+                            "content-type=application/json",
+                            length)
+                    .map(header -> header.split("=", 2))
+                    .map(header -> "\0" + (char) header[0].length() + header[0] + (char) header[1].length() + header[1])
+                    .collect(Collectors.joining());
+            CompletableFuture<Void> waiting = new CompletableFuture<>();
+            CompletableFuture<Boolean> handled =
+                    server.cutNextRequest(Moment.WHILE_READING, exchange -> waiting.complete(null));
+            writeFrame(out, HEADERS, END_HEADERS, 1, headers);
+            writeFrame(out, DATA, 0, 1, body.replace('~', '\n'));
+            assertThat(waiting).succeedsWithin(SOON);
+            writeFrame(out, lastType, lastFlags, 1, lastPayload);
+            assertThat(handled).succeedsWithin(SOON);
+        } finally {
+            listener.stop();
+        }
+    }
+
+    private static void writeFrame(DataOutputStream out, int type, int flags, int stream, String payload)
+            throws IOException {
+        out.writeInt(payload.length() << 8 | type);
+        out.writeByte(flags);
+        out.writeInt(stream);
+        out.writeBytes(payload);
     }
 }
