@@ -11,7 +11,6 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.Message;
-import io.reprise.broker.model.message.MessageCodec;
 import java.util.Collection;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -107,9 +106,7 @@ record SelectiveClaim(EndpointDispatch dispatch, EngineSession session, Selector
             StoredContent stored = dispatch.sessionDispatcher().read(msgId);
             return stored == null
                     ? null
-                    : new SelectorInput(
-                            MessageCodec.decode(stored.content()),
-                            dispatch.redo().deadLetter(stored.slot()));
+                    : new SelectorInput(stored.forSelector(), dispatch.redo().deadLetter(stored.slot()));
         } catch (StoreUnavailableException e) {
             if (step.action() == Action.ROUTE) {
                 dispatch.sessionDispatcher().forwardSignal();

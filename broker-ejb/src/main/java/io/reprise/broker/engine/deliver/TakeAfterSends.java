@@ -80,6 +80,9 @@ record TakeAfterSends(EngineSession session, DueSends due, Supplier<@Nullable En
         SelectorScan scan = session.flow().scan();
         return sent.deliveryTimeMillis() <= session.context().clock().millis()
                 && session.context().endpointSelectors().test(session.dispatch().config(), sent)
-                && (scan == null || scan.selector().matches(sent, 1));
+                && (scan == null
+                        || scan.selector()
+                                .matches(
+                                        sent.arrivedAt(session.context().clock().millis()), 1));
     }
 }

@@ -62,7 +62,8 @@ record OpenTransactions(VpnCore core, List<BranchState> branches, Map<Long, Slot
     private boolean mayMatch(Criteria criteria, MessageSlot slot, byte[] body) {
         try {
             return criteria.matchesTopic(slot.topic())
-                    && criteria.matchesContent(MessageCodec.decode(core.reader().content(body, slot)));
+                    && criteria.matchesContent(MessageCodec.decode(core.reader().content(body, slot))
+                            .arrivedAt(slot.spooledTimeMillis()));
         } catch (BrokerException | MalformedWireException unreadable) {
             return true;
         }

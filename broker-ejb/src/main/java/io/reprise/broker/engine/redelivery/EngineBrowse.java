@@ -90,7 +90,7 @@ final class EngineBrowse implements Browse {
     private boolean matchesSelector(BrowsedMessage message) {
         return selector == null
                 || selector.matches(
-                        message.message(),
+                        message.message().arrivedAt(message.spooledTimeMillis()),
                         message.deliveryCount(),
                         message.deadLetter().orElse(null));
     }

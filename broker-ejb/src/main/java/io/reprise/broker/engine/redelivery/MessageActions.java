@@ -409,7 +409,8 @@ final class MessageActions {
 
     private boolean matchesSelector(MessageSlot slot, @Nullable Message message, Selector selector) {
         int deliveryCount = dispatch.status(slot.msgId()).attempts() + 1;
-        return message != null && selector.matches(message, deliveryCount, slot.deadLetter());
+        return message != null
+                && selector.matches(message.arrivedAt(slot.spooledTimeMillis()), deliveryCount, slot.deadLetter());
     }
 
     private @Nullable Message readMessage(long msgId) {

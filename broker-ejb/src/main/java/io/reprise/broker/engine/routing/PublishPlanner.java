@@ -280,7 +280,7 @@ final class PublishPlanner {
             Draft draft,
             UnitTotals totals) {
         Message message = encoded.message();
-        long[] targets = directory.route(message, routing);
+        long[] targets = directory.route(message.arrivedAt(draft.timeMillis()), routing);
         boolean mayVanish = totals.transacted && message.topic().isTemporaryDestination();
         if (targets == null) {
             return mayVanish
@@ -380,7 +380,7 @@ final class PublishPlanner {
         if (endpoint == null || endpointState == null) {
             return null;
         }
-        if (!directory.matchesSelector(endpoint, encoded.message())) {
+        if (!directory.matchesSelector(endpoint, encoded.message().arrivedAt(draft.timeMillis()))) {
             totals.noteSkip(target, "its selector does not match", draft);
             return null;
         }

@@ -34,7 +34,8 @@ record MessageFields(
                 message.deliveryMode() == DeliveryMode.PERSISTENT ? "PERSISTENT" : "NON_PERSISTENT";
             case "JMSPriority" -> message.priority();
             case "JMSMessageID" -> message.messageId();
-            case "JMSTimestamp" -> message.senderTimestampMillis();
+            // Unknown rather than 1970, unless the caller has supplied the time of arrival.
+            case "JMSTimestamp" -> message.senderTimestampMillis() == 0 ? null : message.senderTimestampMillis();
             case "JMSCorrelationID" -> message.correlationId();
             case "JMSType" -> message.type();
             case "JMSXDeliveryCount" -> deliveryCount;

@@ -193,6 +193,39 @@ public record Message(
         return retained && !topic.isQueueTopic() && !topic.isTemporaryDestination();
     }
 
+    /** Returns it as selectors see it: if its sender gave no timestamp, with its time of arrival. */
+    public Message arrivedAt(long millis) {
+        if (senderTimestampMillis != 0) {
+            return this;
+        }
+        Message stamped = toBuilder().senderTimestampMillis(millis).build();
+        return largeBody == null ? stamped : stamped.withBody(largeBody);
+    }
+
+    /** Returns a builder with all its fields, except a {@link #largeBody}. */
+    MessageBuilder toBuilder() {
+        return to(topic)
+                .deliveryMode(deliveryMode)
+                .priority(priority)
+                .ttlMillis(ttlMillis)
+                .deliveryTimeMillis(deliveryTimeMillis)
+                .dmqEligible(dmqEligible)
+                .retained(retained)
+                .messageId(messageId)
+                .senderTimestampMillis(senderTimestampMillis)
+                .correlationId(correlationId)
+                .replyTo(replyTo)
+                .type(type)
+                .contentType(contentType)
+                .closure(closure)
+                .publisher(publisher)
+                .properties(properties)
+                .body(bodyKind, body)
+                .qos(qos)
+                .origin(origin)
+                .envelope(envelope);
+    }
+
     public Message withDeliveryTimeMillis(long millis) {
         return copyWith(deliveryMode, millis, dmqEligible, retained, properties, publisher, body, largeBody);
     }

@@ -122,6 +122,7 @@ final class Inbound {
                         topic, qos, packet.fixedHeader().isRetain(), new PacketProperties(header.properties()), (byte[])
                                 packet.payload())
                 .origin(origin)
+                .senderTimestampMillis(context.nowMillis())
                 .build();
         if (qos == 0) {
             return publisher.publishDirect(message);

@@ -15,7 +15,6 @@ import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.Message;
-import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.ArrayList;
@@ -154,8 +153,7 @@ public final class ReplaySelection {
 
     private Optional<Message> read(MessageSlot slot) {
         try {
-            return Optional.ofNullable(core.reader().read(slot.msgId()))
-                    .map((StoredContent stored) -> MessageCodec.decode(stored.content()));
+            return Optional.ofNullable(core.reader().read(slot.msgId())).map(StoredContent::forSelector);
         } catch (StoreUnavailableException e) {
             throw e;
         } catch (RuntimeException e) {
