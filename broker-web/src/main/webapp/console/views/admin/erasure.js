@@ -59,6 +59,7 @@ function Preview({ vpn, criteria, erasureId }) {
       ),
       facts(Object.fromEntries(places.map(([place, count]) => [words(place), number(count)]))),
       damage(plan),
+      plan.warning && notice("warning", plan.warning),
     );
   }
   const content = whenLoaded(

@@ -95,6 +95,11 @@ final class Criteria {
         return selector == null || selector.matches(message, 1);
     }
 
+    /** See {@link Selector#nearMiss}. */
+    String nearMiss(long msgId, Message message) {
+        return selector == null ? "" : selector.nearMiss(msgId, message, 1, null);
+    }
+
     /** Tests a message that has no id yet. */
     boolean matches(Message message) {
         return msgIds.isEmpty() && matchesTopic(message.topic().text()) && matchesContent(message);

@@ -125,6 +125,7 @@ final class ErasureJob {
                 job.matchedMsgs,
                 Collections.unmodifiableMap(new EnumMap<>(job.counts)),
                 job.unreadable,
+                job.nearMiss,
                 waitingFor.stream().distinct().limit(MAX_WAITS).toList(),
                 job.request.timeMillis(),
                 job.completedMillis);

@@ -72,6 +72,8 @@ final class JobRecord {
     long matchedMsgs;
     long unreadable;
     long completedMillis;
+    /** The warning about the first message that only a property's type kept from matching. It is not stored. */
+    String nearMiss = "";
 
     JobRecord(Request request, Criteria criteria) {
         this.request = request;

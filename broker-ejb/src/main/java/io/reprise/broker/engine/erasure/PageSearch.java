@@ -148,7 +148,15 @@ final class PageSearch {
 
     private boolean matchesTopicAndSelector(MessageSlot slot, LogEntry entry) {
         return job.criteria.matchesTopic(slot.topic())
-                && (!job.criteria.needsContent() || test(slot, entry, job.criteria::matchesContent));
+                && (!job.criteria.needsContent() || test(slot, entry, message -> matchesContent(slot, message)));
+    }
+
+    private boolean matchesContent(MessageSlot slot, Message message) {
+        boolean matches = job.criteria.matchesContent(message);
+        if (!matches && job.nearMiss.isEmpty()) {
+            job.nearMiss = job.criteria.nearMiss(slot.msgId(), message);
+        }
+        return matches;
     }
 
     /** A delayed message is stored again when it is due, and a direct one as a snapshot. Only the content links them. */
@@ -176,7 +184,7 @@ final class PageSearch {
         try {
             Message message = contents.read(slot, entry);
             if (message != null) {
-                return condition.test(message);
+                return condition.test(message.arrivedAt(slot.spooledTimeMillis()));
             }
         } catch (BrokerException | MalformedWireException damaged) {
             unreadable += core.entries().isAlive(entry.commitNo()) ? 1 : 0;

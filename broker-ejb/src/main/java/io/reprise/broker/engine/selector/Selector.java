@@ -55,9 +55,13 @@ public final class Selector {
                 : fields.value(name));
     }
 
-    /** Names the properties that keep a message from matching only by their type; empty if there are none. */
-    public String typeMismatch(Message message, int deliveryCount, @Nullable DeadLetter deadLetter) {
-        return new TypeMismatch(this, new MessageFields(message, deliveryCount, deadLetter)).describe();
+    /** Returns a warning if only the types of its properties keep a message from matching; otherwise an empty text. */
+    public String nearMiss(long msgId, Message message, int deliveryCount, @Nullable DeadLetter deadLetter) {
+        String mismatch = new TypeMismatch(this, new MessageFields(message, deliveryCount, deadLetter)).describe();
+        return mismatch.isEmpty()
+                ? ""
+                : "Message " + msgId + " would match, but " + mismatch
+                        + ". In a selector, only strings are in single quotes.";
     }
 
     boolean matches(Expression.Fields fields) {

@@ -10,6 +10,7 @@ import java.util.Map;
  * @param matchedMsgs the messages that were found, each counted once however many places hold it
  * @param counts what was found in each place; it has every place
  * @param unreadable the damaged messages and log entries that could not be examined
+ * @param warning names a message that only a property's type kept from matching; otherwise empty. A restart or failover clears it
  * @param waitingFor the first few deliveries, transactions or faults that hold the job up
  * @param completedMillis in epoch milliseconds, like {@code requestedMillis}; 0 while the job runs
  */
@@ -22,6 +23,7 @@ public record ErasureView(
         long matchedMsgs,
         Map<ErasurePlace, Long> counts,
         long unreadable,
+        String warning,
         List<String> waitingFor,
         long requestedMillis,
         long completedMillis) {}

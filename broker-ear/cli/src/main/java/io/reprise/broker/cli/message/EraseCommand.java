@@ -96,6 +96,9 @@ public final class EraseCommand implements Runnable {
             LockSupport.parkNanos(REFRESH.toNanos());
             job = session.semp().monitor("/erasures/" + BrokerHttp.encode(Fields.text(job, "erasureId")));
         }
+        if (!Fields.text(job, "warning").isEmpty()) {
+            session.terminal().note("Warning: " + Fields.text(job, "warning"));
+        }
         return job;
     }
 

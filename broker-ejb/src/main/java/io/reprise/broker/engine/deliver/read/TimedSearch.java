@@ -6,7 +6,6 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.Message;
-import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.search.MessageSearch;
 import io.reprise.broker.model.search.SearchProgress;
 import java.time.InstantSource;
@@ -72,14 +71,10 @@ public final class TimedSearch {
             if (stored == null) {
                 return false;
             }
-            Message message = MessageCodec.decode(stored.content());
+            Message message = stored.forSelector();
             boolean matches = selector.matches(message, attempts + 1, deadLetter);
             if (!matches && nearMiss.isEmpty()) {
-                String mismatch = selector.typeMismatch(message, attempts + 1, deadLetter);
-                nearMiss = mismatch.isEmpty()
-                        ? ""
-                        : "Message " + msgId + " would match, but " + mismatch
-                                + ". In a selector, only strings are in single quotes.";
+                nearMiss = selector.nearMiss(msgId, message, attempts + 1, deadLetter);
             }
             return matches;
         } catch (MalformedWireException damaged) {

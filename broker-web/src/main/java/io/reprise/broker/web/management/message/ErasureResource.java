@@ -63,6 +63,7 @@ public final class ErasureResource extends EngineResource {
             .number("matchingMsgCount", ErasureView::matchedMsgs)
             .add("msgCounts", Map.class, ErasureResource::counts)
             .number("unreadableCount", ErasureView::unreadable)
+            .text("warning", ErasureView::warning)
             .text("waitingFor", job -> String.join("; ", job.waitingFor()))
             .number("requestedTime", job -> job.requestedMillis() / 1_000)
             .number("completedTime", job -> job.completedMillis() / 1_000);

@@ -50,6 +50,26 @@ class ErasureOverHttpTest {
     }
 
     @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void warnsOfAMessageThatOnlyThePropertysTypeKeptFromMatching(boolean dryRun) {
+        server.vpn()
+                .createReplayLog(
+                        "all", ReplayLogSettings.DEFAULTS.with(Map.of("ingressEnabled", true, "maxSpoolUsage", 1)));
+        server.engine()
+                .publish(Message.to(TopicName.of("t")).property("n", "4711").build());
+
+        String id = server.as("admin")
+                .json("PUT", ERASE, "{'selector':'n = 4711','dryRun':" + dryRun + "}")
+                .data()
+                .getString("erasureId");
+
+        JsonObject job = await().until(
+                        () -> server.as("monitor").get(JOBS + "/" + id).data(),
+                        polled -> polled.getString("state").equals("complete"));
+        assertThat(job.getString("warning", "")).contains("would match, but n is a string, not a number");
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
                 "{}",
