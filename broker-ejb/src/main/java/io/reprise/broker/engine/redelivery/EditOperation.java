@@ -22,16 +22,12 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.live.SubjectPosition;
-import io.reprise.broker.model.message.BodyKind;
+import io.reprise.broker.model.message.Corrections;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
-import io.reprise.broker.model.message.Utf8Text;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.topic.TopicName;
-import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,8 +38,6 @@ import org.jspecify.annotations.Nullable;
  * replay log records it only if it is addressed to that queue.
  */
 final class EditOperation extends Operation {
-    private static final String ORIGINAL = "RepriseEditedFrom";
-
     /** Keeps the body within the log entry, without an upload [LOG.md L4]. */
     private static final int MAX_BYTES = 256_000;
 
@@ -62,20 +56,20 @@ final class EditOperation extends Operation {
 
     /** Throws if the original is not text, or either message is too large. */
     static EncodedMessage corrected(Message original, ReplicationGroupMsgId id, String text) {
-        Map<String, Object> properties = new LinkedHashMap<>(original.properties());
-        properties.put(ORIGINAL, id.format());
-        Message corrected =
-                original.withBody(text.getBytes(StandardCharsets.UTF_8)).withProperties(properties);
-        int sizeBytes = Math.max(original.sizeBytes(), corrected.sizeBytes());
-        if (sizeBytes > MAX_BYTES) {
-            throw BrokerException.refused(
-                    ErrorCode.MESSAGE_TOO_BIG, "editing a message", sizeBytes + " B", "at most " + MAX_BYTES + " B");
-        }
-        boolean isPlain = original.bodyKind() == BodyKind.TEXT || original.bodyKind() == BodyKind.BYTES;
-        if (!isPlain || Utf8Text.tryDecode(original.body()).isEmpty()) {
-            throw new BrokerException(ErrorCode.NOT_ALLOWED, "Only a message whose body is UTF-8 text can be edited");
-        }
+        requireEditableSize(original);
+        Message corrected = Corrections.of(original, id, text);
+        requireEditableSize(corrected);
         return EncodedMessage.of(corrected);
+    }
+
+    private static void requireEditableSize(Message message) {
+        if (message.sizeBytes() > MAX_BYTES) {
+            throw BrokerException.refused(
+                    ErrorCode.MESSAGE_TOO_BIG,
+                    "editing a message",
+                    message.sizeBytes() + " B",
+                    "at most " + MAX_BYTES + " B");
+        }
     }
 
     @Override

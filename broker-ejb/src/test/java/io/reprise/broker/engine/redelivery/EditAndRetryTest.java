@@ -82,10 +82,12 @@ class EditAndRetryTest extends QueueFixture {
         long binary = deadLetter(
                         order("t").body(BodyKind.BYTES, new byte[] {-1}).build())
                 .msgId();
+        deadLetter(order("t").property("_AMQ_DUPL_ID", "order-7").build());
+        long text = messages(DMQ).after(binary, 1).get(0).msgId();
         long waiting = publish("tea");
 
         assertThatThrownBy(() -> messages(DMQ).editAndRetry(binary, "x")).hasMessageContaining("UTF-8 text");
-        assertThatThrownBy(() -> messages(DMQ).editAndRetry(binary, "x".repeat(256_000)))
+        assertThatThrownBy(() -> messages(DMQ).editAndRetry(text, "x".repeat(256_000)))
                 .hasMessageContaining("at most 256000 B");
         assertThatThrownBy(() -> messages("q").editAndRetry(waiting, "x")).hasMessageContaining("not a dead letter");
     }

@@ -11,6 +11,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.mqtt.MqttProperties.StringPair;
 import io.reprise.broker.model.message.BodyKind;
+import io.reprise.broker.model.message.Corrections;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Envelope;
 import io.reprise.broker.model.message.Message;
@@ -18,6 +19,7 @@ import io.reprise.broker.model.message.MessageBuilder;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.ra.jms.message.CorrelationId;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -102,7 +104,7 @@ final class MessageMapping {
         if (correlation != null && correlation.length <= MAX_FIELD_BYTES) {
             out.bytes(CORRELATION_DATA, correlation);
         }
-        if (!addEnvelope(message.envelope(), isText, out)) {
+        if (!addEnvelope(message, isText, out)) {
             message.properties().forEach((name, value) -> {
                 if (fits(name) && fits(value.toString())) {
                     out.userProperty(name, value.toString());
@@ -113,7 +115,8 @@ final class MessageMapping {
     }
 
     /** Returns whether the envelope held the user properties. */
-    private static boolean addEnvelope(@Nullable Envelope envelope, boolean isText, PropertyWriter out) {
+    private static boolean addEnvelope(Message message, boolean isText, PropertyWriter out) {
+        Envelope envelope = message.envelope();
         if (envelope == null || envelope.protocol() != Envelope.Protocol.MQTT) {
             return false;
         }
@@ -121,11 +124,23 @@ final class MessageMapping {
         if (in.readByte() == 1 && !isText) {
             out.number(PAYLOAD_FORMAT_INDICATOR, 0, 1);
         }
-        boolean hasPairs = in.hasMore();
+        List<StringPair> pairs = new ArrayList<>();
         while (in.hasMore()) {
-            out.userProperty(in.readString(), in.readString());
+            pairs.add(new StringPair(in.readString(), in.readString()));
         }
-        return hasPairs;
+        if (!pairs.isEmpty() && message.properties().get(Corrections.EDITED_FROM) instanceof String id) {
+            markAsCorrected(pairs, new StringPair(Corrections.EDITED_FROM, id));
+        }
+        pairs.forEach(pair -> out.userProperty(pair.key, pair.value));
+        return !pairs.isEmpty();
+    }
+
+    /** The pairs have the mark already if a subscriber has forwarded a correction. */
+    private static void markAsCorrected(List<StringPair> pairs, StringPair mark) {
+        if (!pairs.contains(mark)) {
+            pairs.removeIf(pair -> pair.key.equals(mark.key));
+            pairs.add(mark);
+        }
     }
 
     private static boolean fits(String text) {

@@ -27,6 +27,7 @@ import jakarta.jms.StreamMessage;
 import jakarta.jms.TextMessage;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Date;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -37,7 +38,9 @@ import org.apache.qpid.protonj2.types.Symbol;
 import org.apache.qpid.protonj2.types.messaging.Accepted;
 import org.apache.qpid.protonj2.types.messaging.AmqpValue;
 import org.apache.qpid.protonj2.types.messaging.ApplicationProperties;
+import org.apache.qpid.protonj2.types.messaging.Data;
 import org.apache.qpid.protonj2.types.messaging.MessageAnnotations;
+import org.apache.qpid.protonj2.types.messaging.Properties;
 import org.apache.qpid.protonj2.types.messaging.Rejected;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
 import org.apache.qpid.protonj2.types.transport.Transfer;
@@ -280,5 +283,90 @@ final class MessageMappingTest extends AmqpFixture {
         Map<String, Object> annotations = new HashMap<>();
         ((JmsMessage) received).getFacade().filterTracingAnnotations(annotations::put);
         return annotations;
+    }
+
+    private static io.reprise.broker.model.message.Message decodeData(Properties fields) {
+        return decode(RawPeer.encode(fields, new Data("{}".getBytes(UTF_8))));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            application/json; version=2                                  | TEXT
+            application/soap+xml; charset=utf-8; action="urn:a"          | TEXT
+            application/soap+xml;action="urn:a;charset=x";Charset="UTF-8" | TEXT
+            text/plain; format=flowed; charset=utf-16                    | BYTES
+            application/octet-stream; charset=utf-8                      | BYTES
+            """)
+    void dataIsTextWhateverOtherParametersItsTypeHas(String contentType, BodyKind kind) {
+        assertThat(decodeData(new Properties().setContentType(contentType)).bodyKind())
+                .isEqualTo(kind);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"gzip, BYTES", "utf-8, TEXT", "identity, TEXT"})
+    void otherProtocolsAreToldTheContentEncoding(String encoding, BodyKind kind) {
+        var message =
+                decodeData(new Properties().setContentType("application/json").setContentEncoding(encoding));
+
+        assertThat(message.properties()).isEqualTo(Map.of("JMS_AMQP_ContentEncoding", encoding));
+        assertThat(message.bodyKind()).isEqualTo(kind);
+    }
+
+    @Test
+    void aForwardedMessageKeepsItsContentEncoding() throws IOException {
+        JMSContext local = local();
+        local.createProducer()
+                .setProperty("JMS_AMQP_ContentEncoding", "gzip")
+                .send(local.createQueue("orders"), new byte[] {1});
+
+        RawPeer consumer = peer().consumer("queue://orders", 1);
+        consumer.expect(Transfer.class);
+
+        assertThat(HEX.formatHex(consumer.payload())).contains("a304" + HEX.formatHex("gzip".getBytes(UTF_8)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cloudEvents_", "cloudEvents:"})
+    void theAttributesOfACloudEventHaveOneForm(String prefix) {
+        Map<String, Object> sent = Map.of(prefix + "id", "1", prefix + "time", new Date(1_500), prefix + "count", 7L);
+
+        assertThat(decode(RawPeer.encode(new ApplicationProperties(sent))).properties())
+                .isEqualTo(Map.of(
+                        "cloudEvents_id",
+                        "1",
+                        "cloudEvents_time",
+                        "1970-01-01T00:00:01.500Z",
+                        "cloudEvents_count",
+                        7L));
+    }
+
+    @Test
+    void aCloudEventWithTwoValuesOfAnAttributeIsRefused() {
+        byte[] sent = RawPeer.encode(new ApplicationProperties(Map.of("cloudEvents_id", "1", "cloudEvents:id", "2")));
+
+        assertThatThrownBy(() -> decode(sent)).hasMessageContaining("cloudEvents_id");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "string, 005377a1026869, 005377a103616263",
+        "binary value, 005377a0026869, 005377a003616263",
+        "two data sections and a footer, 005375a00168005375a00169005378c10502a3017841, 005375a003616263"
+    })
+    void aCorrectionKeepsTheTypesOfTheFieldsAndTheBody(String name, String body, String corrected) throws IOException {
+        peer().producer("orders").publish(HEX.parseHex(FIELDS + body));
+        var redelivery = broker.singletons().redelivery();
+        redelivery.messages(MANAGEMENT, EndpointKind.QUEUE, "orders").deadLetter("");
+        var dead = redelivery.messages(MANAGEMENT, EndpointKind.QUEUE, DEAD);
+        dead.editAndRetry(dead.after(0, 1).get(0).msgId(), "abc");
+
+        RawPeer consumer = peer().consumer("queue://orders", 1);
+        consumer.expect(Transfer.class);
+
+        assertThat(HEX.formatHex(consumer.payload()))
+                .as(name)
+                .contains("a10174830000000000000005a101755209")
+                .endsWith(corrected);
+        assertThat(decode(consumer.payload()).messageId()).isEqualTo("ID:AMQP_ULONG:7");
     }
 }

@@ -2,6 +2,7 @@ package io.reprise.broker.web.push;
 
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.message.BodyKind;
+import io.reprise.broker.model.message.BodyLabels;
 import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.PublisherStamp;
@@ -79,7 +80,15 @@ final class MessageRequest {
         } else if (kind != BodyKind.NONE) {
             put("Content-Type", kind == BodyKind.TEXT ? "text/plain; charset=UTF-8" : "application/octet-stream");
         }
+        put("Content-Encoding", contentCoding());
         put("Reprise-Body-Kind", kind.name().toLowerCase(Locale.ROOT));
+    }
+
+    /** Returns null for a body that is not compressed, because a server refuses a coding that it does not know. */
+    private @Nullable String contentCoding() {
+        String encoding = KeyProperties.text(message, BodyLabels.CONTENT_ENCODING);
+        boolean binary = message.bodyKind() == BodyKind.BYTES || message.bodyKind() == BodyKind.OBJECT;
+        return binary && BodyLabels.isCoding(encoding) ? encoding : null;
     }
 
     private void putDelivery(Delivery delivery) {
@@ -122,6 +131,7 @@ final class MessageRequest {
             } else if (name.equals(KeyProperties.SCHEDULE_KEY)) {
                 put("Reprise-Schedule-Key", value.toString());
             } else if (!name.startsWith(ForwardedHeaders.PROPERTY_PREFIX)
+                    && !name.equals(BodyLabels.CONTENT_ENCODING)
                     && !(isEvent && name.startsWith(CloudEvent.PROPERTY_PREFIX))) {
                 put("Solace-User-Property-" + name, formatWithType(value));
             }

@@ -1,35 +1,41 @@
 package io.reprise.broker.web.request;
 
+import io.reprise.broker.model.message.BodyLabels;
 import io.reprise.broker.model.message.Envelope;
 import io.reprise.broker.model.message.Message;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** How a text was encoded when it was published over HTTP. Text is stored as UTF-8, and this restores the original for webhooks. */
-public record OriginalEncoding(Charset charset, String contentType) {
+/**
+ * How a text was encoded when it was published over HTTP. Text is stored as UTF-8, and this restores the original for webhooks. The stored
+ * form is {@code charset[/declared] contentType}.
+ *
+ * @param declared the encoding in its XML declaration; empty if it has none
+ */
+public record OriginalEncoding(Charset charset, String declared, String contentType) {
     private static final int DECLARATION_BYTES = 200;
-    private static final Pattern XML_DECLARATION =
-            Pattern.compile("<\\?xml[^>]*\\sencoding\\s*=\\s*[\"']([A-Za-z][\\w.-]*)");
 
     /** Returns the original encoding, or empty if the message was not transcoded. */
     public static Optional<OriginalEncoding> of(Message message) {
         return Optional.ofNullable(message.envelope())
                 .filter(envelope -> envelope.protocol() == Envelope.Protocol.HTTP)
                 .map(envelope -> new String(envelope.bytes(), StandardCharsets.UTF_8).split(" ", 2))
-                .map(parts -> new OriginalEncoding(Charset.forName(parts[0]), parts[1]));
+                .map(parts -> parse(parts[0].split("/", 2), parts[1]));
+    }
+
+    private static OriginalEncoding parse(String[] names, String contentType) {
+        return new OriginalEncoding(Charset.forName(names[0]), names.length == 1 ? "" : names[1], contentType);
     }
 
     /** Returns empty if encoding the text again would not give the same bytes. */
-    static Optional<OriginalEncoding> restoring(byte[] sent, byte[] utf8, Charset declared, String contentType) {
+    Optional<OriginalEncoding> restoring(byte[] sent, byte[] utf8) {
         // UTF-16 decodes three forms, but encodes only one.
-        return Stream.of(declared, Charset.forName("x-UTF-16LE-BOM"), StandardCharsets.UTF_16BE)
+        return Stream.of(charset, Charset.forName("x-UTF-16LE-BOM"), StandardCharsets.UTF_16BE)
                 .filter(Charset::canEncode)
-                .map(charset -> new OriginalEncoding(charset, contentType))
+                .map(form -> new OriginalEncoding(form, declared, contentType))
                 .filter(encoding -> Arrays.equals(encoding.restore(utf8), sent))
                 .findFirst();
     }
@@ -41,10 +47,10 @@ public record OriginalEncoding(Charset charset, String contentType) {
         if (start.startsWith("\u00FE\u00FF") || start.startsWith("\u00FF\u00FE")) {
             return StandardCharsets.UTF_16;
         }
-        Matcher declaration = XML_DECLARATION.matcher(start);
-        return declaration.lookingAt() && Charset.isSupported(declaration.group(1)) && !isUtf8(document)
-                ? Charset.forName(declaration.group(1))
-                : StandardCharsets.UTF_8;
+        return BodyLabels.declaredEncoding(start)
+                .filter(name -> Charset.isSupported(name) && !isUtf8(document))
+                .map(Charset::forName)
+                .orElse(StandardCharsets.UTF_8);
     }
 
     /** Documents often keep their declaration when they are converted to UTF-8. */
@@ -53,11 +59,12 @@ public record OriginalEncoding(Charset charset, String contentType) {
     }
 
     public byte[] restore(byte[] utf8) {
-        return new String(utf8, StandardCharsets.UTF_8).getBytes(charset);
+        String text = new String(utf8, StandardCharsets.UTF_8);
+        return (declared.isEmpty() ? text : BodyLabels.declaring(declared, text)).getBytes(charset);
     }
 
     Envelope toEnvelope() {
-        return new Envelope(
-                Envelope.Protocol.HTTP, (charset.name() + " " + contentType).getBytes(StandardCharsets.UTF_8));
+        String names = charset.name() + (declared.isEmpty() ? "" : "/" + declared);
+        return new Envelope(Envelope.Protocol.HTTP, (names + " " + contentType).getBytes(StandardCharsets.UTF_8));
     }
 }

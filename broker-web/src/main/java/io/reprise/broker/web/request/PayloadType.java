@@ -3,6 +3,7 @@ package io.reprise.broker.web.request;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.BodyKind;
+import io.reprise.broker.model.message.BodyLabels;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.MessageBuilder;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -43,17 +44,29 @@ public record PayloadType(
                             + " UTF-8 for a single event at /rest/v1");
             return new PayloadType(null, null);
         }
-        return of(HEADER, type, problems);
+        PayloadType declared = of(HEADER, type, problems);
+        if (isUtf8(headers.getFirst(HttpHeaders.CONTENT_ENCODING))
+                && declared.charset != null
+                && !StandardCharsets.UTF_8.equals(declared.charset)
+                && !StandardCharsets.US_ASCII.equals(declared.charset)) {
+            problems.addInvalid(HEADER, "'" + type + "' with Content-Encoding: UTF-8", "one charset");
+        }
+        return declared;
     }
 
-    /** Rejects a {@code Content-Encoding}, because bodies are not decompressed. */
+    /** Rejects a {@code Content-Encoding}, because bodies are not decompressed. Solace's connectors send {@code UTF-8} in it. */
     public static void rejectContentEncoding(MultivaluedMap<String, String> headers, Problems problems) {
         String encoding = headers.getFirst(HttpHeaders.CONTENT_ENCODING);
-        if (encoding != null && !encoding.equalsIgnoreCase("identity")) {
+        if (encoding != null && !encoding.equalsIgnoreCase("identity") && !isUtf8(encoding)) {
             problems.add(
                     ErrorCode.NOT_SUPPORTED,
-                    "header Content-Encoding: " + encoding + " is not supported in this version; allowed: identity");
+                    "header Content-Encoding: " + encoding
+                            + " is not supported in this version; allowed: identity, UTF-8");
         }
+    }
+
+    private static boolean isUtf8(@Nullable String encoding) {
+        return "UTF-8".equalsIgnoreCase(encoding) || "UTF8".equalsIgnoreCase(encoding);
     }
 
     private static boolean isEvent(String type) {
@@ -141,15 +154,21 @@ public record PayloadType(
     }
 
     private void putText(MessageBuilder builder, byte[] content, Charset actual) {
-        byte[] utf8 = toUtf8(content, actual);
-        builder.body(BodyKind.TEXT, utf8);
-        if (contentType != null && !actual.equals(StandardCharsets.UTF_8)) {
-            String storedType = new PayloadType(contentType, actual).inUtf8().contentType();
-            OriginalEncoding.restoring(content, utf8, actual, contentType)
-                    .ifPresentOrElse(
-                            original -> builder.contentType(storedType).envelope(original.toEnvelope()),
-                            () -> builder.body(BodyKind.BYTES, content));
+        String text = decode(content, actual);
+        if (contentType == null || actual.equals(StandardCharsets.UTF_8)) {
+            builder.body(BodyKind.TEXT, content);
+            return;
         }
+        byte[] utf8 = BodyLabels.forUtf8(text).getBytes(StandardCharsets.UTF_8);
+        String storedType = new PayloadType(contentType, actual).inUtf8().contentType();
+        OriginalEncoding sent =
+                new OriginalEncoding(actual, BodyLabels.declaredEncoding(text).orElse(""), contentType);
+        sent.restoring(content, utf8)
+                .ifPresentOrElse(
+                        original -> builder.body(BodyKind.TEXT, utf8)
+                                .contentType(storedType)
+                                .envelope(original.toEnvelope()),
+                        () -> builder.body(BodyKind.BYTES, content));
     }
 
     /** Throws MESSAGE_TOO_BIG as soon as the limit is known to be exceeded. {@code contentLength} may be null. */
@@ -164,18 +183,13 @@ public record PayloadType(
             }
             return bytes;
         } catch (IOException truncated) {
-            throw BrokerException.refused(
-                    ErrorCode.PARSE_ERROR,
-                    "the request's body",
-                    "it is incomplete",
-                    "a body that matches Content-Length");
+            throw RequestBodies.incomplete();
         }
     }
 
-    private static byte[] toUtf8(byte[] bytes, Charset charset) {
+    private static String decode(byte[] bytes, Charset charset) {
         try {
-            String text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-            return charset.equals(StandardCharsets.UTF_8) ? bytes : text.getBytes(StandardCharsets.UTF_8);
+            return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         } catch (CharacterCodingException malformed) {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER,

@@ -41,7 +41,16 @@ class CharsetTest {
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         Message stored = MessageCodec.decode(
                 MessageCodec.encode(server.engine().published().get(0)));
-        assertThat(stored.body()).asString(UTF_8).isEqualTo(text);
+        assertThat(stored.body()).asString(UTF_8).isEqualTo(text.replaceFirst("(?i)iso-8859-1", "UTF-8"));
         assertThat(MessageRequest.body(stored)).isEqualTo(sent);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8, text/plain, 200", "utf-8, application/json, 200", "UTF-8, text/plain; charset=UTF-16, 400"})
+    void acceptsUtf8AsAContentEncodingUnlessTheTypeContradictsIt(String encoding, String type, int status) {
+        TestResponse answer = server.as("client")
+                .post("rest/v1/default/QUEUE/q", "12", "Content-Type", type, "Content-Encoding", encoding);
+
+        assertThat(answer.status()).as(answer.text()).isEqualTo(status);
     }
 }

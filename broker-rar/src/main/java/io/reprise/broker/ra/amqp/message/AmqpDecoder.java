@@ -2,6 +2,7 @@ package io.reprise.broker.ra.amqp.message;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.message.BodyLabels;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
@@ -116,7 +117,13 @@ public final class AmqpDecoder {
                 properties.put(name, value);
             }
         });
+        if (properties.keySet().stream().anyMatch(EventAttributes::isAttribute)) {
+            EventAttributes.normalize(properties, parse(message::timestampProperties));
+        }
         Properties fields = message.properties();
+        if (fields.getContentEncoding() != null) {
+            properties.put(BodyLabels.CONTENT_ENCODING, fields.getContentEncoding());
+        }
         if (fields.getGroupId() != null) {
             properties.put(JmsMapping.GROUP_ID, fields.getGroupId());
         }

@@ -5,13 +5,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.message.BodyKind;
+import io.reprise.broker.model.message.BodyLabels;
+import io.reprise.broker.model.message.Corrections;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.TypedValues;
 import io.reprise.broker.model.message.WellFormedMessages;
 import io.reprise.broker.model.message.WireReader;
+import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.ra.jms.message.InboundMessages;
 import io.reprise.broker.ra.live.LiveDelivery;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +28,7 @@ import org.apache.qpid.protonj2.codec.EncoderState;
 import org.apache.qpid.protonj2.codec.EncodingCodes;
 import org.apache.qpid.protonj2.types.Binary;
 import org.apache.qpid.protonj2.types.Symbol;
+import org.apache.qpid.protonj2.types.UnsignedLong;
 import org.apache.qpid.protonj2.types.messaging.AmqpSequence;
 import org.apache.qpid.protonj2.types.messaging.AmqpValue;
 import org.apache.qpid.protonj2.types.messaging.ApplicationProperties;
@@ -31,7 +36,6 @@ import org.apache.qpid.protonj2.types.messaging.Data;
 import org.apache.qpid.protonj2.types.messaging.Header;
 import org.apache.qpid.protonj2.types.messaging.MessageAnnotations;
 import org.apache.qpid.protonj2.types.messaging.Properties;
-import org.apache.qpid.protonj2.types.messaging.Section;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes a stored message for an AMQP consumer. */
@@ -83,18 +87,64 @@ public final class AmqpEncoder {
     private void writeOriginal(AmqpEnvelope envelope) {
         Map<Symbol, Object> annotations = BrokerAnnotations.of(stored);
         annotations.putAll(modifications.annotations());
-        out.writeByte(EncodingCodes.DESCRIBED_TYPE_INDICATOR);
-        write(MessageAnnotations.DESCRIPTOR_CODE);
-        int sizeOffset = out.writeByte(EncodingCodes.MAP32).getWriteOffset();
-        out.writeInt(0)
-                .writeInt(2 * (envelope.annotationCount() + annotations.size()))
-                .writeBytes(envelope.annotations());
-        annotations.forEach((key, value) -> {
-            write(key);
-            write(value);
+        writeMap(MessageAnnotations.DESCRIPTOR_CODE, envelope.annotationCount(), envelope.annotations(), annotations);
+        Sections published = envelope.beforeCorrection(message);
+        if (published == null) {
+            envelope.writeBareMessage(out, message.body());
+        } else {
+            writeCorrected(published);
+        }
+    }
+
+    /** Keeps the publisher's types. The footer is dropped, because it describes the original [AMQP 1.0 §3.2.9]. */
+    private void writeCorrected(Sections published) {
+        write(published.properties().setContentType(message.contentType()));
+        List<Sections.Property> kept = published.encodedApplicationProperties().stream()
+                .filter(property -> !Corrections.EDITED_FROM.equals(property.name()))
+                .toList();
+        WireWriter entries = new WireWriter(256);
+        kept.forEach(property -> entries.writeRaw(
+                published.bytes(),
+                property.key().start(),
+                property.key().length() + property.value().length()));
+        writeMap(
+                ApplicationProperties.DESCRIPTOR_CODE,
+                kept.size(),
+                entries.toByteArray(),
+                Collections.singletonMap(
+                        Corrections.EDITED_FROM, message.properties().get(Corrections.EDITED_FROM)));
+        if (published.hasDataBody()) {
+            write(new Data(message.body()));
+        } else if (published.bodyValues().stream().anyMatch(published::isBinary)) {
+            write(new AmqpValue<>(new Binary(message.body())));
+        } else {
+            writeBody();
+        }
+    }
+
+    private void writeMap(UnsignedLong descriptor, int encodedCount, byte[] encodedEntries, Map<?, ?> added) {
+        writeSection(descriptor, EncodingCodes.MAP32, 2 * (encodedCount + added.size()), () -> {
+            out.writeBytes(encodedEntries);
+            added.forEach((key, value) -> {
+                write(key);
+                write(value);
+            });
         });
+    }
+
+    /** The codec's own encoder of lists throws for a null element. */
+    private void writeSequence(List<@Nullable Object> items) {
+        writeSection(
+                AmqpSequence.DESCRIPTOR_CODE, EncodingCodes.LIST32, items.size(), () -> items.forEach(this::write));
+    }
+
+    private void writeSection(UnsignedLong descriptor, byte formatCode, int count, Runnable writeItems) {
+        out.writeByte(EncodingCodes.DESCRIBED_TYPE_INDICATOR);
+        write(descriptor);
+        int sizeOffset = out.writeByte(formatCode).getWriteOffset();
+        out.writeInt(0).writeInt(count);
+        writeItems.run();
         out.setInt(sizeOffset, out.getWriteOffset() - sizeOffset - Integer.BYTES);
-        envelope.writeBareMessage(out, message.body());
     }
 
     private void writeConverted() {
@@ -115,11 +165,15 @@ public final class AmqpEncoder {
             fields.setGroupSequence(Integer.toUnsignedLong(sequence));
             properties.remove(JmsMapping.GROUP_SEQUENCE);
         }
+        if (properties.get(BodyLabels.CONTENT_ENCODING) instanceof String encoding) {
+            fields.setContentEncoding(encoding);
+            properties.remove(BodyLabels.CONTENT_ENCODING);
+        }
         write(fields);
         if (!properties.isEmpty()) {
             write(new ApplicationProperties(properties));
         }
-        write(body());
+        writeBody();
     }
 
     private Properties fields() {
@@ -148,16 +202,16 @@ public final class AmqpEncoder {
         return InboundMessages.hasText(message) ? message.contentType() : null;
     }
 
-    private Section<?> body() {
+    private void writeBody() {
         byte[] body = message.body();
-        return switch (message.bodyKind()) {
-            case NONE -> new AmqpValue<>(null);
-            case TEXT -> new AmqpValue<>(InboundMessages.hasText(message) ? new String(body, UTF_8) : null);
-            case BYTES -> new Data(body);
-            case OBJECT -> new Data(body.length == 0 ? serializedNull() : body);
-            case MAP -> new AmqpValue<>(body.length == 0 ? Map.of() : entries(body));
-            case STREAM -> new AmqpSequence<>(body.length == 0 ? List.of() : items(body));
-        };
+        switch (message.bodyKind()) {
+            case NONE -> write(new AmqpValue<>(null));
+            case TEXT -> write(new AmqpValue<>(InboundMessages.hasText(message) ? new String(body, UTF_8) : null));
+            case BYTES -> write(new Data(body));
+            case OBJECT -> write(new Data(body.length == 0 ? serializedNull() : body));
+            case MAP -> write(new AmqpValue<>(body.length == 0 ? Map.of() : entries(body)));
+            case STREAM -> writeSequence(body.length == 0 ? List.of() : items(body));
+        }
     }
 
     private static byte[] serializedNull() {
@@ -176,7 +230,7 @@ public final class AmqpEncoder {
         return items;
     }
 
-    private void write(Object value) {
+    private void write(@Nullable Object value) {
         ENCODER.writeObject(out, state, value);
     }
 }

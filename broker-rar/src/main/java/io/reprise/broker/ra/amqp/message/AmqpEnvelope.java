@@ -2,6 +2,7 @@ package io.reprise.broker.ra.amqp.message;
 
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.reprise.broker.model.message.Corrections;
 import io.reprise.broker.model.message.Envelope;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.Message;
@@ -126,6 +127,29 @@ record AmqpEnvelope(int priority, int annotationCount, byte[] annotations, List<
             }
         }
         return new AmqpEnvelope(priority, count, kept.toByteArray(), template);
+    }
+
+    /** Returns the message that was published, if its body has since been corrected. The content of that body is then arbitrary. */
+    @Nullable
+    Sections beforeCorrection(Message message) {
+        Object editedFrom = message.properties().get(Corrections.EDITED_FROM);
+        if (editedFrom == null) {
+            return null;
+        }
+        int bodyLength = template.stream()
+                .mapToInt(piece -> piece.bodyOffset + piece.bodyLength)
+                .max()
+                .orElse(0);
+        byte[] body = Arrays.copyOf(message.body(), bodyLength);
+        WireWriter out = new WireWriter(message.sizeBytes());
+        template.forEach(piece -> {
+            out.writeRaw(piece.literal, 0, piece.literal.length);
+            out.writeRaw(body, piece.bodyOffset, piece.bodyLength);
+        });
+        Sections published = new Sections(out.toByteArray());
+        // A consumer may have forwarded a correction, with its properties.
+        Object sent = published.applicationProperties().get(Corrections.EDITED_FROM);
+        return editedFrom.equals(JmsMapping.propertyValue(sent)) ? null : published;
     }
 
     void writeBareMessage(ProtonBuffer out, byte[] body) {

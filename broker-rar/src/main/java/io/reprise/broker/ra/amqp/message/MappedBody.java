@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.reprise.broker.model.message.BodyKind;
+import io.reprise.broker.model.message.BodyLabels;
 import io.reprise.broker.model.message.TypedValues;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.ra.amqp.message.Sections.Span;
@@ -17,18 +18,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.qpid.protonj2.codec.DecodeException;
+import org.apache.qpid.protonj2.types.messaging.Properties;
 import org.jspecify.annotations.Nullable;
 
 /** An AMQP body as other protocols see it. {@code shared} lists, in order, its ranges of the AMQP message. */
 record MappedBody(BodyKind kind, byte[] bytes, @Nullable String contentType, List<Span> shared) {
-    /** The content type of a body without a Jakarta Messaging form, whose bytes are its encoded sections. */
-    static final String ENCODED = "application/vnd.reprise.amqp-body";
-
     /** Decoded items take many times their encoded size, so longer maps and lists stay encoded. */
     private static final int MAX_ITEMS = 100_000;
 
     private static final Pattern TEXTUAL = Pattern.compile(
-            "(?i)(text/[^;]+|application/([^;]+\\+)?(json|xml|xml-dtd|javascript|ecmascript))\\s*(;\\s*charset=\"?(utf-8|us-ascii)\"?)?");
+            "(?i)(text/[^;]+|application/([^;]+\\+)?(json|xml|xml-dtd|javascript|ecmascript))\\s*(;.*)?");
+
+    private static final Pattern UTF8_CHARSET = Pattern.compile("(?i)utf-?8|us-ascii");
 
     static MappedBody of(Sections message) {
         List<Span> values = message.bodyValues();
@@ -80,9 +81,16 @@ record MappedBody(BodyKind kind, byte[] bytes, @Nullable String contentType, Lis
                 message.bodyValues().stream().map(message::content).toList());
         boolean text = declaredKind(message)
                 .map(BodyKind.TEXT::equals)
-                .orElseGet(() ->
-                        contentType != null && TEXTUAL.matcher(contentType).matches());
+                .orElseGet(() -> isLabelledAsText(message.properties()));
         return text && body.isUtf8() ? new MappedBody(BodyKind.TEXT, body.bytes, contentType, body.shared) : body;
+    }
+
+    private static boolean isLabelledAsText(Properties fields) {
+        String contentType = fields.getContentType();
+        return contentType != null
+                && TEXTUAL.matcher(contentType).matches()
+                && BodyLabels.charset(contentType).stream().allMatch(UTF8_CHARSET.asMatchPredicate())
+                && !BodyLabels.isCoding(fields.getContentEncoding());
     }
 
     private static MappedBody compound(Sections message, Span compound) {
@@ -126,7 +134,7 @@ record MappedBody(BodyKind kind, byte[] bytes, @Nullable String contentType, Lis
     }
 
     private static MappedBody encoded(Sections message) {
-        return joined(message, BodyKind.BYTES, ENCODED, List.of(message.bodySections()));
+        return joined(message, BodyKind.BYTES, BodyLabels.AMQP_SECTIONS, List.of(message.bodySections()));
     }
 
     private static MappedBody joined(Sections message, BodyKind kind, @Nullable String contentType, List<Span> parts) {

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.qpid.protonj2.buffer.ProtonBuffer;
 import org.apache.qpid.protonj2.buffer.impl.ProtonByteArrayBuffer;
 import org.apache.qpid.protonj2.codec.CodecFactory;
@@ -52,6 +54,7 @@ final class Sections {
     private Header header = new Header();
     private Properties properties = new Properties();
     private Map<String, Object> applicationProperties = Map.of();
+    private @Nullable Span applicationMap;
     private @Nullable Class<?> bodyType;
     private int bareStart;
     private int bodyStart;
@@ -65,6 +68,9 @@ final class Sections {
 
     /** A message annotation's value, and the span of its key and value together. */
     record Annotation(@Nullable Object value, Span entry) {}
+
+    /** Where an application property lies. */
+    record Property(@Nullable Object name, Span key, Span value) {}
 
     /** Throws a runtime exception of the codec if the bytes are not a message. */
     Sections(byte[] bytes) {
@@ -94,7 +100,8 @@ final class Sections {
         } else if (type == MessageAnnotations.class) {
             readAnnotations();
         } else {
-            buffer.setReadOffset(requireDecodable(skipValue()).start());
+            Span encoded = requireDecodable(skipValue());
+            buffer.setReadOffset(encoded.start());
             Object value = section.readValue(buffer, state);
             if (value instanceof Header read) {
                 header = read;
@@ -102,6 +109,7 @@ final class Sections {
                 properties = read;
             } else if (value instanceof ApplicationProperties read && read.getValue() != null) {
                 applicationProperties = read.getValue();
+                applicationMap = encoded;
             }
         }
     }
@@ -246,6 +254,24 @@ final class Sections {
 
     Map<String, Object> applicationProperties() {
         return applicationProperties;
+    }
+
+    /** For callers that need a value's exact type, which decoding loses. */
+    List<Property> encodedApplicationProperties() {
+        List<Span> items = applicationMap == null ? List.of() : items(applicationMap);
+        List<Property> all = new ArrayList<>();
+        for (int i = 0; i < items.size(); i += 2) {
+            all.add(new Property(decode(items.get(i)), items.get(i), items.get(i + 1)));
+        }
+        return all;
+    }
+
+    /** The names of the application properties that are timestamps, which are decoded as numbers. */
+    Set<String> timestampProperties() {
+        return encodedApplicationProperties().stream()
+                .filter(property -> bytes[property.value().start()] == EncodingCodes.TIMESTAMP)
+                .map(property -> String.valueOf(property.name()))
+                .collect(Collectors.toSet());
     }
 
     int bareStart() {
