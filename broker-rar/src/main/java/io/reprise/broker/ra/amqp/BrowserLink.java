@@ -102,7 +102,11 @@ final class BrowserLink extends OutgoingLink {
                         e.code(), "Message " + message.msgId() + " cannot be browsed. " + e.getMessage(), e);
                 break;
             }
-            messages.add(encode(message, Delivery.NO_TOKEN));
+            try {
+                messages.add(encode(message, Delivery.NO_TOKEN));
+            } catch (RuntimeException fault) {
+                wire.log(System.Logger.Level.WARNING, "cannot browse message " + message.msgId() + ": " + fault);
+            }
         }
         return new Batch(messages, false);
     }

@@ -102,11 +102,13 @@ final class ConsumerLink extends OutgoingLink implements ConsumerHandler {
             return;
         }
         try {
-            Encoded message = encode(delivery, delivery.token());
-            int cancelled = isCongested() ? revoke() : 0;
-            wire.execute(() -> send(message, cancelled));
+            Encoded message = receiver().encodeOrSkip(delivery, "AMQP", () -> encode(delivery, delivery.token()));
+            if (message != null) {
+                int cancelled = isCongested() ? revoke() : 0;
+                wire.execute(() -> send(message, cancelled));
+            }
         } catch (RuntimeException | Error e) {
-            onEnd(new FlowEnd(ErrorCode.INTERNAL_ERROR, "Message " + delivery.msgId() + " cannot be encoded: " + e));
+            onEnd(new FlowEnd(ErrorCode.INTERNAL_ERROR, "Message " + delivery.msgId() + " cannot be sent: " + e));
             throw e;
         }
     }

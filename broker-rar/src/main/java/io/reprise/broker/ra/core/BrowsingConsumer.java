@@ -64,6 +64,9 @@ final class BrowsingConsumer extends CoreConsumer {
         } catch (BrokerException e) {
             skip(message.msgId(), e);
             return 0;
+        } catch (RuntimeException fault) {
+            wire.log(System.Logger.Level.WARNING, "cannot browse message " + message.msgId() + ": " + fault);
+            return 0;
         }
     }
 

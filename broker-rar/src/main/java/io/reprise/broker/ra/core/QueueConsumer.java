@@ -107,7 +107,10 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
             return;
         }
         try {
-            OutgoingMessage outgoing = encode(delivery);
+            OutgoingMessage outgoing = receiver().encodeOrSkip(delivery, "the core protocol", () -> encode(delivery));
+            if (outgoing == null) {
+                return;
+            }
             synchronized (this) {
                 if (!hasRoom()) {
                     receiver().revokeCredit();
@@ -115,7 +118,7 @@ final class QueueConsumer extends CoreConsumer implements ConsumerHandler {
             }
             wire.execute(() -> send(outgoing));
         } catch (RuntimeException | Error e) {
-            onEnd(new FlowEnd(ErrorCode.INTERNAL_ERROR, "Message " + delivery.msgId() + " cannot be encoded: " + e));
+            onEnd(new FlowEnd(ErrorCode.INTERNAL_ERROR, "Message " + delivery.msgId() + " cannot be sent: " + e));
             throw e;
         }
     }

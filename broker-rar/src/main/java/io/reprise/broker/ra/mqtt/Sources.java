@@ -275,6 +275,11 @@ final class Sources {
                 request(active);
                 return;
             }
+            if (context.client().packets().version5() && !encodesProperties(delivery)) {
+                hasCredit = true;
+                request(active);
+                return;
+            }
             hasBuffered = true;
             idle = false;
             lastDoubted = delivery.doubted();
@@ -286,6 +291,14 @@ final class Sources {
             } else {
                 next.release();
             }
+        }
+
+        private boolean encodesProperties(Delivery delivery) {
+            return receiver.encodeOrSkip(
+                            delivery,
+                            "MQTT",
+                            () -> PublishContent.of(delivery.message()).properties())
+                    != null;
         }
 
         @Override

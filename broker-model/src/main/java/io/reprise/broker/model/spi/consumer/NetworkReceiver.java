@@ -1,6 +1,7 @@
 package io.reprise.broker.model.spi.consumer;
 
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.live.Expiry;
 import io.reprise.broker.model.logging.RepeatedFailures;
@@ -10,6 +11,7 @@ import io.reprise.broker.model.publish.WorkUnit;
 import java.time.InstantSource;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,6 +113,28 @@ public final class NetworkReceiver extends CreditReceiver {
             addCredit(1);
         }
         return unreadable == null;
+    }
+
+    /**
+     * Encodes a delivery for the wire. If that fails, it records the cause, goes on to the next message with the same credit, and returns null.
+     * Another attempt would fail too, and its delay could hold back the queue, so the message is rejected. A dead letter, and a message that may
+     * not become one, stays for other consumers instead.
+     */
+    public <T> @Nullable T encodeOrSkip(Delivery delivery, String protocol, Supplier<T> encoder) {
+        try {
+            return encoder.get();
+        } catch (RuntimeException fault) {
+            String reason = "cannot be encoded for " + protocol + ": " + fault;
+            LOG.log(System.Logger.Level.WARNING, "Message " + delivery.msgId() + " " + reason);
+            delivery.recordFailure(new DeliveryFailure("", "The message " + reason));
+            if (delivery.message().dmqEligible() && delivery.deadLetter().isEmpty()) {
+                settle(delivery.token(), Outcome.REJECT);
+            } else {
+                apply(delivery.token(), DeliveryAction.WITHHOLD);
+            }
+            addCredit(1);
+            return null;
+        }
     }
 
     /** A consumer that has credit gets a released message again at once, so repeated releases are delayed. */
