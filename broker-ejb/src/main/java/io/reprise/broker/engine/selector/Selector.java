@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Selector {
 
+    /** Leaves room for the reason in an AMQP error, which must fit into the smallest frame. */
+    private static final int QUOTED_CHARACTERS = 80;
+
     private final String text;
     private final Expression expression;
 
@@ -32,8 +35,8 @@ public final class Selector {
         try {
             return new Selector(text, SelectorParser.parse(text));
         } catch (BrokerException e) {
-
-            throw new BrokerException(e.code(), "selector \"" + ErrorText.truncate(text) + "\": " + e.getMessage(), e);
+            throw new BrokerException(
+                    e.code(), "selector \"" + ErrorText.truncate(text, QUOTED_CHARACTERS) + "\": " + e.getMessage(), e);
         }
     }
 

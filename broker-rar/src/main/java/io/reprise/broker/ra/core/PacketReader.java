@@ -7,6 +7,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.reprise.broker.model.selector.SelectorParser;
 import io.reprise.broker.model.spi.wire.CloseReason;
 import io.reprise.broker.ra.wire.WireConnection;
 import java.util.List;
@@ -23,6 +24,9 @@ final class PacketReader extends ByteToMessageDecoder {
 
     /** Room for a packet's own fields, and for one chunk if the limit is small. A session keeps such fields outside the budget. */
     private static final int OVERHEAD_BYTES = 128 * 1024;
+
+    /** Room for twice the longest selector in UTF-16, so that one that is too long gets its own error. */
+    private static final int FILTER_BYTES = 2 * Character.BYTES * SelectorParser.MAX_LENGTH;
 
     private final WireConnection wire;
     private final Consumer<Packet> packets;
@@ -79,7 +83,7 @@ final class PacketReader extends ByteToMessageDecoder {
                 || type == PacketImpl.SESS_SEND_LARGE
                 || type == PacketImpl.SESS_SEND_CONTINUATION;
         long limit =
-                (long) OVERHEAD_BYTES + (message ? wire.context().settings().maxMessageBytes() : 0);
+                (long) OVERHEAD_BYTES + (message ? wire.context().settings().maxMessageBytes() : filterBytes(type));
         if (message && size > limit) {
             wire.disconnect(CloseReason.LIMIT_EXCEEDED, "A message of " + size + " bytes; allowed: " + limit);
         } else if (size < MIN_FRAME_BYTES || size > limit) {
@@ -92,6 +96,13 @@ final class PacketReader extends ByteToMessageDecoder {
             in.readBytes(frame);
             pass(frame);
         }
+    }
+
+    private static int filterBytes(byte type) {
+        boolean hasFilter = type == PacketImpl.SESS_CREATECONSUMER
+                || type == PacketImpl.CREATE_QUEUE_V2
+                || type == PacketImpl.CREATE_SHARED_QUEUE_V2;
+        return hasFilter ? FILTER_BYTES : 0;
     }
 
     private void pass(byte[] frame) {

@@ -83,8 +83,13 @@ final class WireKeys {
             "",
             1_000,
             "A user who owns this many endpoints in a VPN cannot create more through a listener.");
-    static final Attribute<Long> MAX_FRAME_SIZE =
-            number("amqp.maxFrameSize", 1, 16_384, "KiB", 64, "Size of an AMQP frame.");
+    static final Attribute<Long> MAX_FRAME_SIZE = number(
+            "amqp.maxFrameSize",
+            1,
+            16_384,
+            "KiB",
+            1_024,
+            "Size of an AMQP frame. A consumer's selector must fit into one.");
     static final Attribute<Long> SESSION_QUEUE_SIZE =
             number("mqtt.sessionQueueSize", 1, 1_000_000, "MB", 100, "Quota of a new MQTT session queue.");
     static final Attribute<Long> MAX_KEEP_ALIVE = number(
