@@ -10,6 +10,9 @@ import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.broker.EngineResource;
+import io.reprise.broker.web.cloudevents.BinaryEvent;
+import io.reprise.broker.web.cloudevents.CloudEvent;
+import io.reprise.broker.web.header.MessageHeaders;
 import io.reprise.broker.web.json.JsonText;
 import io.reprise.broker.web.push.ForwardedHeaders;
 import io.reprise.broker.web.request.PayloadType;
@@ -29,7 +32,6 @@ import java.io.InputStream;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 
 /** Publishes a message on a subject, which is this API's word for a topic. See docs/live-http.md. */
 @Path("rest/produce")
@@ -59,16 +61,15 @@ public final class ProduceResource extends EngineResource {
     private ProduceResult publishRequest(
             SubjectQuery query, String closure, HttpServletRequest request, HttpHeaders headers, InputStream body) {
         Optional<TopicName> subject = query.subject();
-        boolean retained = query.isFirstChoice("retained", "true", "false");
-        boolean guaranteed = query.isFirstChoice("qos", "guaranteed", "standard");
+        MessageHeaders fields = messageHeaders(query, headers);
+        Optional<CloudEvent> event = BinaryEvent.read(headers.getRequestHeaders(), query.problems());
+        event.ifPresent(found -> fields.rejectEventProperties());
         PayloadType type = PayloadType.readTextByDefault(headers.getRequestHeaders(), query.problems());
         query.problems().throwIfAny();
-        MessageBuilder message = Message.to(subject.orElseThrow())
-                .deliveryMode(guaranteed ? DeliveryMode.PERSISTENT : DeliveryMode.DIRECT)
-                .retained(retained)
-                .closure(closure)
-                .messageId("ID:" + UUID.randomUUID())
-                .senderTimestampMillis(clock.millis());
+        MessageBuilder message =
+                Message.to(subject.orElseThrow()).retained(true).closure(closure);
+        fields.applyTo(message, clock.millis());
+        event.ifPresent(attributes -> attributes.applyTo(message));
         try (ChargedBody charged = new ChargedBody(body, MemoryBudget.of(broker()))) {
             type.readInto(message, charged, headers.getHeaderString(HttpHeaders.CONTENT_LENGTH));
             VpnSpi vpn = Callers.vpn(broker(), routing, query.vpn(), request);
@@ -80,6 +81,18 @@ public final class ProduceResource extends EngineResource {
         } catch (BrokerException refusal) {
             return ProduceResult.refused(query.subjectText(), closure, refusal);
         }
+    }
+
+    private static MessageHeaders messageHeaders(SubjectQuery query, HttpHeaders headers) {
+        MessageHeaders fields = MessageHeaders.read(headers.getRequestHeaders(), query.problems());
+        if (query.text("retained") != null) {
+            fields.addRetained("retained", query.isFirstChoice("retained", "true", "false"));
+        }
+        if (query.text("qos") != null) {
+            boolean guaranteed = query.isFirstChoice("qos", "guaranteed", "standard");
+            fields.addDeliveryMode("qos", guaranteed ? DeliveryMode.PERSISTENT : DeliveryMode.DIRECT);
+        }
+        return fields;
     }
 
     /** Rejects an empty body, which a client might otherwise expect to delete the retained message. */

@@ -8,6 +8,7 @@ import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.broker.EngineResource;
+import io.reprise.broker.web.header.MessageHeaders;
 import io.reprise.broker.web.json.JsonText;
 import io.reprise.broker.web.push.ForwardedHeaders;
 import io.reprise.broker.web.request.Problems;
@@ -120,6 +121,9 @@ public final class PublishResource extends EngineResource {
         MessageContent content = MessageContent.read(headers, body, problems);
         if (content.isEvent()) {
             messageHeaders.rejectEventProperties();
+        }
+        if (topic.filter(TopicName::isQueueTopic).isPresent()) {
+            messageHeaders.rejectRetained();
         }
         problems.throwIfAny();
         MessageBuilder builder = Message.to(topic.orElseThrow());

@@ -11,6 +11,7 @@ import io.reprise.broker.model.spi.BodyUpload;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.web.broker.EngineResource;
+import io.reprise.broker.web.header.UserProperty;
 import io.reprise.broker.web.request.QueryParameters;
 import io.reprise.broker.web.request.RequestBodies;
 import io.reprise.broker.web.request.TraceHeaders;

@@ -11,6 +11,8 @@ import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestResponse;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -216,5 +218,57 @@ class ProduceTest {
     private Message stored() {
         assertThat(server.engine().published()).hasSize(1);
         return server.engine().published().get(0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rest/produce?subject=a", "rest/v1/default/TOPIC/a"})
+    void onePostSendsARetainedMessageWithAGroupAndADuplicateId(String path) {
+        String[] headers = {
+            "Content-Type",
+            "text/plain",
+            "Reprise-Retained",
+            "true",
+            "Solace-User-Property-JMSXGroupID",
+            "g",
+            "Reprise-Duplicate-Id",
+            "7"
+        };
+
+        for (String body : List.of("first", "repeated")) {
+            TestResponse answer = server.as("client").post(path, body, headers);
+            assertThat(answer.status()).as(answer.text()).isEqualTo(200);
+        }
+
+        assertThat(server.engine().published().get(0).properties())
+                .isEqualTo(Map.of("JMSXGroupID", "g", "JMS_Reprise_DuplicateId", "7"));
+        assertThat(server.as("client").get("rest/consume?subject=a").text()).contains("\"content\":\"first\"");
+    }
+
+    @Test
+    void appliesTheHeadersOfAPlainPublish() {
+        server.as("client")
+                .post(
+                        PRODUCE,
+                        "x",
+                        "Reprise-Retained=false,Solace-Delivery-Mode=Non-Persistent,ce-specversion=1.0,ce-id=1,ce-source=/s,ce-type=t"
+                                .split("[=,]"));
+
+        assertThat(stored().retained()).isFalse();
+        assertThat(stored().deliveryMode()).isEqualTo(DeliveryMode.NON_PERSISTENT);
+        assertThat(stored().properties()).containsEntry("cloudEvents_type", "t");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "rest/produce?subject=a&retained=true, Reprise-Retained, false",
+        "rest/produce?subject=a&qos=guaranteed, Solace-Delivery-Mode, Direct",
+        "rest/produce?subject=a, Solace-Priorty, 1",
+        "rest/v1/default/QUEUE/q, Reprise-Retained, true"
+    })
+    void refusesAHeaderThatCannotApply(String path, String header, String value) {
+        TestResponse answer = server.as("client").post(path, "x", header, value);
+
+        assertThat(answer.status()).isEqualTo(400);
+        assertThat(answer.text()).contains(header);
     }
 }

@@ -34,6 +34,10 @@ final class MessagingOperations {
                                 "Publishes the body to a topic. A persistent message is on disk before the response.")
                         .id("publishToTopic")
                         .with(messageHeaders())
+                        .with(List.of(header(
+                                "Reprise-Retained",
+                                Parameters.flag(false),
+                                "Whether the message becomes the topic's snapshot.")))
                         .acceptsPayload("text/plain", "an order")
                         .plain(
                                 JSON,
@@ -77,6 +81,7 @@ final class MessagingOperations {
                 Description.of(
                                 "ProduceResource.produce",
                                 "Publishes the body as the content of a message on a subject.")
+                        .with(messageHeaders())
                         .with(List.of(Parameters.subject()))
                         .with(Parameters.forSubjects())
                         .with(List.of(

@@ -1,4 +1,4 @@
-package io.reprise.broker.web.messaging;
+package io.reprise.broker.web.header;
 
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.DeliveryMode;
@@ -20,13 +20,14 @@ import org.jspecify.annotations.Nullable;
  * The message fields given in a request's headers, under the names of Solace REST messaging. Unknown or unsupported
  * headers that start with {@code Solace-} or {@code Reprise-} are rejected. Not thread-safe.
  */
-final class MessageHeaders {
+public final class MessageHeaders {
     private static final String USER_PROPERTY = "solace-user-property-";
 
     private final Problems problems;
     private final List<UserProperty> properties = new ArrayList<>();
     private List<UserProperty> jsonProperties = List.of();
-    private DeliveryMode deliveryMode = DeliveryMode.PERSISTENT;
+    private @Nullable DeliveryMode deliveryMode;
+    private @Nullable Boolean retained;
     private @Nullable Long ttlMillis;
     private @Nullable Long deliveryTimeMillis;
     private @Nullable Long priority;
@@ -43,7 +44,7 @@ final class MessageHeaders {
     }
 
     /** Parses the headers, and adds any errors to {@code problems}. */
-    static MessageHeaders read(MultivaluedMap<String, String> headers, Problems problems) {
+    public static MessageHeaders read(MultivaluedMap<String, String> headers, Problems problems) {
         MessageHeaders result = new MessageHeaders(problems);
         headers.forEach(result::readHeader);
         result.addJsonProperties();
@@ -52,9 +53,43 @@ final class MessageHeaders {
         return result;
     }
 
+    /** Takes a delivery mode from a query parameter, which the header must not contradict. */
+    public void addDeliveryMode(String parameter, DeliveryMode mode) {
+        if (deliveryMode == null) {
+            deliveryMode = mode;
+            requireGuaranteedForSequence();
+        } else if (deliveryMode.isGuaranteed() != mode.isGuaranteed()) {
+            reportContradiction("Solace-Delivery-Mode", parameter);
+        }
+    }
+
+    /** Like {@link #addDeliveryMode}. */
+    public void addRetained(String parameter, boolean value) {
+        if (retained != null && retained != value) {
+            reportContradiction("Reprise-Retained", parameter);
+        }
+        retained = value;
+    }
+
+    private void reportContradiction(String header, String parameter) {
+        problems.addInvalid("header " + header, "another value than the parameter " + parameter, "one of the two");
+    }
+
+    /** A queue has no retained message. */
+    public void rejectRetained() {
+        if (Boolean.TRUE.equals(retained)) {
+            problems.addInvalid("header Reprise-Retained", "for a queue", "for a topic");
+        }
+    }
+
     /** Sets the fields on the message. A missing message id is generated, and the timestamp defaults to now. */
-    void applyTo(MessageBuilder builder, long nowMillis) {
-        builder.deliveryMode(deliveryMode);
+    public void applyTo(MessageBuilder builder, long nowMillis) {
+        if (deliveryMode != null) {
+            builder.deliveryMode(deliveryMode);
+        }
+        if (retained != null) {
+            builder.retained(retained);
+        }
         builder.messageId(messageId == null ? "ID:" + UUID.randomUUID() : messageId);
         builder.senderTimestampMillis(timestampMillis == null ? nowMillis : timestampMillis);
         builder.correlationId(correlationId);
@@ -78,7 +113,7 @@ final class MessageHeaders {
     }
 
     /** Rejects user properties that could collide with the properties that store a CloudEvent's attributes. */
-    void rejectEventProperties() {
+    public void rejectEventProperties() {
         for (UserProperty property : properties) {
             if (property.name().startsWith(CloudEvent.PROPERTY_PREFIX)) {
                 problems.addInvalid(
@@ -127,6 +162,7 @@ final class MessageHeaders {
             case "reprise-publisher-id" -> readPublisherId(name, value);
             case "reprise-publisher-sequence" -> publisherSequence = parseLong(name, value, Long.MAX_VALUE);
             case "reprise-delivery-time" -> deliveryTimeMillis = parseLong(name, value, Long.MAX_VALUE);
+            case "reprise-retained" -> retained = parseBoolean(name, value);
             case "reprise-properties" -> jsonProperties = UserProperty.readAll(name, value, problems);
             case "reprise-duplicate-id" -> properties.add(new UserProperty(KeyProperties.DUPLICATE_ID, value));
             case "reprise-schedule-key" -> properties.add(new UserProperty(KeyProperties.SCHEDULE_KEY, value));
@@ -185,7 +221,7 @@ final class MessageHeaders {
 
     /** Rejects a publisher sequence on a direct message, which is neither acknowledged nor deduplicated. */
     private void requireGuaranteedForSequence() {
-        if (publisherSequence != null && !deliveryMode.isGuaranteed()) {
+        if (publisherSequence != null && deliveryMode == DeliveryMode.DIRECT) {
             problems.addInvalid(
                     "header Reprise-Publisher-Sequence",
                     "with Solace-Delivery-Mode: Direct",

@@ -1,4 +1,4 @@
-package io.reprise.broker.web.messaging;
+package io.reprise.broker.web.header;
 
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.json.MessageDocument;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param value a value of one of the message property types
  */
-record UserProperty(String name, Object value) {
+public record UserProperty(String name, Object value) {
     private static final Pattern TYPED = Pattern.compile("(.*?)\\s*;\\s*type=([A-Za-z0-9]+)\\s*", Pattern.DOTALL);
     private static final Set<String> SETTABLE_JMS_NAMES = Set.of("JMSXGroupID", "JMSXGroupSeq");
     private static final String TYPES =
@@ -75,7 +75,7 @@ record UserProperty(String name, Object value) {
         return Optional.of(name);
     }
 
-    static boolean isReserved(String name) {
+    public static boolean isReserved(String name) {
         return name.startsWith("JMS") && !SETTABLE_JMS_NAMES.contains(name);
     }
 
