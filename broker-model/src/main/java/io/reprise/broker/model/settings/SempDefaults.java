@@ -4,20 +4,25 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The SEMP v2 attributes that Reprise accepts at one value only, from {@code semp-defaults.properties}. */
+/** The SEMP v2 attributes that Reprise accepts only at values that change nothing, from {@code semp-defaults.properties}. */
 public final class SempDefaults {
     private static final String ABSENT = "absent";
     private static final Pattern WRITE_ONLY = Pattern.compile("(?i)password|secret|certContent");
     private static final Pattern THRESHOLD = Pattern.compile("(\\w+)=(\\d+)");
+    private static final Set<Set<String>> THRESHOLD_MEMBERS =
+            Set.of(Set.of("clearPercent", "setPercent"), Set.of("clearValue", "setValue"));
+    private static final String ANY_NUMBER = "any number";
     private static final Properties TABLE = load();
 
     private SempDefaults() {}
@@ -34,15 +39,27 @@ public final class SempDefaults {
         Map<String, Object> values = new LinkedHashMap<>();
         of(objectType).forEach((name, text) -> {
             if (!text.equals(ABSENT) && !WRITE_ONLY.matcher(name).find()) {
-                values.put(name, json(text));
+                values.put(name, json(choices(text).get(0)));
             }
         });
         return values;
     }
 
-    static boolean matches(String defaultText, @Nullable Object json) {
-        return !defaultText.equals(ABSENT)
-                && defaultText.equals(String.valueOf(json instanceof Map<?, ?> object ? new TreeMap<>(object) : json));
+    static boolean matches(String accepted, @Nullable Object json) {
+        if (accepted.startsWith("{")) {
+            return json instanceof Map<?, ?> threshold
+                    && THRESHOLD_MEMBERS.stream().anyMatch(members -> members.containsAll(threshold.keySet()))
+                    && threshold.values().stream().allMatch(Number.class::isInstance);
+        }
+        return !accepted.equals(ABSENT)
+                && choices(accepted).stream()
+                        .anyMatch(choice -> choice.equals(ANY_NUMBER)
+                                ? json instanceof Number
+                                : choice.equals(String.valueOf(json)));
+    }
+
+    private static List<String> choices(String accepted) {
+        return List.of(accepted.split("\\|", -1));
     }
 
     private static Map<String, String> of(String objectType) {

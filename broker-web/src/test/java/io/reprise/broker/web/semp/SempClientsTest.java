@@ -176,10 +176,24 @@ class SempClientsTest {
                         tool().json("POST", CONFIG + "/clientProfiles", "{'clientProfileName':'x'}"),
                         tool().json("PUT", CONFIG + "/clientProfiles/x", "{}"),
                         tool().json("PATCH", CONFIG, "{'maxConnectionCount':100}"),
-                        tool().json("PATCH", CONFIG, "{'authenticationBasicType':'internal'}"),
+                        tool().json("PATCH", CONFIG, "{'authenticationBasicType':'none'}"),
                         tool().get(CONFIG + "/bridges")))
                 .map(TestResponse::sempError)
                 .containsOnly("14 NOT_SUPPORTED");
+    }
+
+    @Test
+    void acceptsTheSettingsOfAnExportThatChangeNothing() {
+        String vpn =
+                "{'authenticationBasicType':'internal','authenticationBasicProfileName':'','eventLargeMsgThreshold':4096,"
+                        + "'eventConnectionCountThreshold':{'setValue':90,'clearValue':70}}";
+        String queue = "{'queueName':'exported','eventMsgSpoolUsageThreshold':{'setPercent':80,'clearPercent':60}}";
+
+        assertThat(tool().json("PATCH", CONFIG, vpn).status()).isEqualTo(200);
+        assertThat(tool().json("POST", CONFIG + "/queues", queue).status()).isEqualTo(200);
+        assertThat(tool().json("PATCH", CONFIG, "{'eventConnectionCountThreshold':{'setValu':90}}")
+                        .status())
+                .isEqualTo(400);
     }
 
     private static JsonObject json(String text) {
