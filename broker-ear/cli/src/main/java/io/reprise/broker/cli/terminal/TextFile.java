@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.List;
 
-/** Decodes a file that a user may have edited: UTF-8, or UTF-16 with a byte order mark. */
+/** Decodes a file that a user may have edited: UTF-8, or UTF-16 with a byte order mark. The mark is no part of the text. */
 public final class TextFile {
     private TextFile() {}
 
@@ -19,7 +19,8 @@ public final class TextFile {
             return (utf16 ? UTF_16 : UTF_8)
                     .newDecoder()
                     .decode(ByteBuffer.wrap(content))
-                    .toString();
+                    .toString()
+                    .replaceFirst("^\uFEFF", "");
         } catch (CharacterCodingException invalid) {
             throw ExitCode.USAGE.failure(fileName + " is not valid text. Save it as UTF-8.");
         }
