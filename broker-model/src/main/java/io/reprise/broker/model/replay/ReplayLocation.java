@@ -15,7 +15,7 @@ public sealed interface ReplayLocation {
     /** The start of the log. */
     record Beginning() implements ReplayLocation {
         @Override
-        public ReplayStart start(InstantSource clock) {
+        public ReplayStart start(InstantSource clock, boolean acceptGap) {
             return new ReplayStart.Beginning();
         }
     }
@@ -23,21 +23,26 @@ public sealed interface ReplayLocation {
     /** The first message at or after a time. */
     record From(ReplayTime time) implements ReplayLocation {
         @Override
-        public ReplayStart start(InstantSource clock) {
-            return new ReplayStart.FromTime(time.resolve(clock));
+        public ReplayStart start(InstantSource clock, boolean acceptGap) {
+            return new ReplayStart.FromTime(time.resolve(clock), acceptGap);
         }
     }
 
     /** The first message after the given one. */
     record After(ReplicationGroupMsgId message) implements ReplayLocation {
         @Override
-        public ReplayStart start(InstantSource clock) {
-            return new ReplayStart.AfterMessage(message);
+        public ReplayStart start(InstantSource clock, boolean acceptGap) {
+            return new ReplayStart.AfterMessage(message, acceptGap);
         }
     }
 
     /** Converts this location to a start for the engine, resolving a relative time against the clock. */
-    ReplayStart start(InstantSource clock);
+    ReplayStart start(InstantSource clock, boolean acceptGap);
+
+    /** Converts this location to a start that accepts no gap. */
+    default ReplayStart start(InstantSource clock) {
+        return start(clock, false);
+    }
 
     /** Parses a location, or throws {@code INVALID_PARAMETER} with a message that names {@code parameter}. */
     static ReplayLocation parse(String parameter, String text) {

@@ -29,10 +29,11 @@ final class ReplayCommand {
         }
         String from = options.remove(ReplayOptions.FROM);
         String id = options.remove(ReplayOptions.ID);
+        String acceptGap = options.remove(ReplayOptions.ACCEPT_GAP);
         if (from == null || id == null || !options.isEmpty()) {
             throw malformed();
         }
-        return ReplayOptions.of(from, id);
+        return ReplayOptions.of(from, id, acceptGap);
     }
 
     /** Percent-decodes a value. A plus sign is kept, because time zone offsets contain one. */

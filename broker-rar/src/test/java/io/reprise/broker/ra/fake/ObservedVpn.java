@@ -1,5 +1,6 @@
 package io.reprise.broker.ra.fake;
 
+import java.time.Instant;
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
@@ -114,6 +115,10 @@ public final class ObservedVpn {
                     EndpointKind.QUEUE, queue, EndpointSettings.clientCreated(EndpointKind.QUEUE), List.of());
         }
         return observed(EndpointKind.QUEUE, queue);
+    }
+
+    public void trimWholeReplayLog() {
+        administration.replayLog().trimOlderThan(Instant.ofEpochMilli(Long.MAX_VALUE));
     }
 
     public void createReplayLog() {

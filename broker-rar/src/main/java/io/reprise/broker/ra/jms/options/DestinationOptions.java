@@ -26,7 +26,7 @@ import org.apache.qpid.jms.JmsDestination;
  */
 public record DestinationOptions(String name, Optional<ReplayOptions> replay, Optional<LiveSubscriptionSpec> live) {
     private static final String REPLAY_OPTIONS = ReplayOptions.FROM + " with " + ReplayOptions.ID;
-    private static final String ALLOWED = REPLAY_OPTIONS + "; " + String.join(", ", LiveOptions.NAMES);
+    private static final String ALLOWED = REPLAY_OPTIONS + " and " + ReplayOptions.ACCEPT_GAP + "; " + String.join(", ", LiveOptions.NAMES);
 
     /** Throws INVALID_PARAMETER, naming the option that is unknown, repeated, malformed or missing. */
     public static DestinationOptions of(JmsDestination destination) {
@@ -87,8 +87,7 @@ public record DestinationOptions(String name, Optional<ReplayOptions> replay, Op
         for (String option : options.split("&", -1)) {
             int equals = option.indexOf('=');
             String name = equals < 0 ? option : option.substring(0, equals);
-            boolean known = name.equals(ReplayOptions.FROM)
-                    || name.equals(ReplayOptions.ID)
+            boolean known = ReplayOptions.NAMES.contains(name)
                     || LiveOptions.NAMES.contains(name);
             if (!known) {
                 throw invalidOption(address, "unknown option '" + name + "'", ALLOWED);
@@ -113,7 +112,7 @@ public record DestinationOptions(String name, Optional<ReplayOptions> replay, Op
     private static Optional<ReplayOptions> replay(String address, Map<String, String> values) {
         String from = values.get(ReplayOptions.FROM);
         String id = values.get(ReplayOptions.ID);
-        if (from == null && id == null) {
+        if (ReplayOptions.NAMES.stream().noneMatch(values::containsKey)) {
             return Optional.empty();
         }
         if (from == null || id == null) {
@@ -121,7 +120,7 @@ public record DestinationOptions(String name, Optional<ReplayOptions> replay, Op
                     address, (from == null ? ReplayOptions.FROM : ReplayOptions.ID) + " is missing", REPLAY_OPTIONS);
         }
         try {
-            return Optional.of(ReplayOptions.of(from, id));
+            return Optional.of(ReplayOptions.of(from, id, values.get(ReplayOptions.ACCEPT_GAP)));
         } catch (BrokerException malformed) {
             throw new BrokerException(
                     malformed.code(), "options of " + address + ": " + malformed.getMessage(), malformed);

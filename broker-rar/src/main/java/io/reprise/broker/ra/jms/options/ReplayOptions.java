@@ -1,5 +1,7 @@
 package io.reprise.broker.ra.jms.options;
 
+import org.jspecify.annotations.Nullable;
+import java.util.List;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ReplayLogAdministration;
@@ -21,23 +23,28 @@ import java.util.Optional;
  * The replay that a consumer requests when it binds; see docs/replay.md. The {@code id} (1–200 characters) makes it run
  * only once, however often the consumer binds. {@code text} is {@code from} as the client wrote it. Immutable.
  */
-public record ReplayOptions(String text, ReplayLocation from, String id) {
+public record ReplayOptions(String text, ReplayLocation from, String id, boolean acceptGap) {
     /** The option names that applications use for the start location and the id. */
     public static final String FROM = "replayFrom";
 
     public static final String ID = "replayId";
+    public static final String ACCEPT_GAP = "replayAcceptGap";
+    public static final List<String> NAMES = List.of(FROM, ID, ACCEPT_GAP);
     public static final String ID_ALLOWED = "1–200 characters";
     private static final int MAX_ID_CHARACTERS = 200;
 
     /** The clock of the VPN's owner decides what lies in the future, and may be ahead of this node's. */
     private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(5);
 
-    /** Parses the two options. Throws INVALID_PARAMETER, naming the malformed one. */
-    public static ReplayOptions of(String from, String id) {
+    /** Parses the options. Throws INVALID_PARAMETER, naming the malformed one. */
+    public static ReplayOptions of(String from, String id, @Nullable String acceptGap) {
+        if (acceptGap != null && !acceptGap.matches("(?i)true|false")) {
+            throw BrokerException.refused(ErrorCode.INVALID_PARAMETER, ACCEPT_GAP, "'" + acceptGap + "'", "true or false");
+        }
         if (!isValidId(id)) {
             throw BrokerException.refused(ErrorCode.INVALID_PARAMETER, ID, "'" + id + "'", ID_ALLOWED);
         }
-        return new ReplayOptions(from, ReplayLocation.parse(FROM, from), id);
+        return new ReplayOptions(from, ReplayLocation.parse(FROM, from), id, Boolean.parseBoolean(acceptGap));
     }
 
     public static boolean isValidId(String id) {
@@ -52,7 +59,7 @@ public record ReplayOptions(String text, ReplayLocation from, String id) {
      */
     public Optional<ReplayRange> startReplay(ConsumerFlow flow, InstantSource clock) {
         try {
-            return flow.startReplay(id, ReplayRequest.from(from.start(clock)));
+            return flow.startReplay(id, ReplayRequest.from(from.start(clock, acceptGap)));
         } catch (BrokerException e) {
             throw withOptions(e);
         }
@@ -67,7 +74,7 @@ public record ReplayOptions(String text, ReplayLocation from, String id) {
         try {
             ReplayLogAdministration logs = broker.replay().logs(Caller.management(vpnName));
             ReplayStartCheck check = ReplayStartCheck.of(description, logs.replayLogView());
-            ReplayStart start = from.start(clock);
+            ReplayStart start = from.start(clock, acceptGap);
             logs.replayLog().beforeStart(start);
             if (start instanceof ReplayStart.FromTime at) {
                 check.requireTime(at.time(), clock.instant().plus(CLOCK_TOLERANCE), start.acceptGap());
@@ -87,7 +94,8 @@ public record ReplayOptions(String text, ReplayLocation from, String id) {
     }
 
     private BrokerException withOptions(BrokerException refusal) {
-        return new BrokerException(refusal.code(), this + ": " + refusal.getMessage(), refusal);
+        String cause = String.valueOf(refusal.getMessage()).replace("acceptGap=", ACCEPT_GAP + "=");
+        return new BrokerException(refusal.code(), this + ": " + cause, refusal);
     }
 
     @Override

@@ -5,6 +5,9 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
+import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ReplayRequest;
@@ -85,6 +88,21 @@ public class DestinationOptionsTest extends ClientFixture {
                         ReplayStart.FromTime.class,
                         from -> assertThat(from.time())
                                 .isBetween(before, Instant.now().minus(Duration.ofMinutes(20))));
+    }
+
+    @Test
+    void aTrimmedStartIsRefusedUnlessTheConsumerAcceptsTheGap() throws JMSException {
+        put("a");
+        vpn.trimWholeReplayLog();
+        String address = "orders?replayFrom=2020-01-01T00:00:00Z&replayId=x";
+
+        assertThatThrownBy(() -> session.createConsumer(session.createQueue(address)))
+                .hasMessageContainingAll("reaches back only to", "replayAcceptGap=true");
+        assertThatThrownBy(() -> session.createConsumer(session.createQueue(address + "&replayAcceptGap=yes")))
+                .hasMessageContaining("true or false");
+        session.createConsumer(session.createQueue(address + "&replayAcceptGap=true"));
+
+        assertThat(replays().acceptedCount()).isEqualTo(1);
     }
 
     @Test
