@@ -34,7 +34,6 @@ test("a guided recovery waits for open work, and redoes what was consumed since 
 
   await ui.link("Recover").click();
   await ui.field("Queues").fill("bookkeeping");
-  await ui.field("Drop what consumers send again").check();
   await ui.button("Show what is redone").click();
   await ui.button("Stop delivery").click();
   await ui.sees("Deliveries still open: 1");

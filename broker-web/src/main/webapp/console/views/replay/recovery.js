@@ -18,12 +18,12 @@ const STEP_TITLES = ["Choose the endpoints", "Stop delivery", "Restore the datab
 const lines = (text = "") => [...new Set(text.split(/\r?\n/).filter((line) => line.trim()))];
 
 /** @type {(restorePoint: string, values: Row) => Row} */
-const requestOf = (restorePoint, { queues, topicEndpoints, without, dropSends, parallel, batchSize }) => ({
+const requestOf = (restorePoint, { queues, topicEndpoints, without, keepSends, parallel, batchSize }) => ({
   restorePoint,
   queueNames: lines(queues),
   topicEndpointNames: lines(topicEndpoints),
   withoutQueueNames: lines(without),
-  dropSends: Boolean(dropSends),
+  dropSends: !keepSends,
   parallel: Boolean(parallel),
   batchSize: Number(batchSize || 1),
 });
@@ -80,7 +80,7 @@ function Choose({ point }) {
   /** @param {Row} values */
   async function onSubmit(values) {
     await previewRecovery(requestOf(point, values));
-    setQuery({ dropSends: "", parallel: "", batchSize: "", ...values, step: 2 });
+    setQuery({ keepSends: "", parallel: "", batchSize: "", ...values, step: 2 });
   }
   /** @type {(label: string, name: string, initial: string[]) => Children} */
   const names = (label, name, initial) =>
@@ -104,7 +104,7 @@ function Choose({ point }) {
       }),
       stored.applicationNames.length > 0
         ? notice("info", `The recovery restarts ${stored.applicationNames.join(", ")}, and drops what is sent again.`)
-        : h(Field, { type: "checkbox", name: "dropSends", label: "Drop what consumers send again" }),
+        : h(Field, { type: "checkbox", name: "keepSends", label: "Deliver again what consumers send" }),
       h(Field, {
         type: "checkbox",
         name: "parallel",

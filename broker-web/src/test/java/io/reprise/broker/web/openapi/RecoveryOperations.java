@@ -118,7 +118,7 @@ final class RecoveryOperations {
     private static Schema<?> withOptions(Fields fields) {
         return fields.flag(
                         "dropSends",
-                        "Drops what consumers send in a redone transaction. Always true for an application's point.")
+                        "Drops what consumers send in a redone transaction. The default is true, and an application's point always does.")
                 .flag("parallel", "Lets consumers work at the same time. Only for independent messages.")
                 .number(
                         "batchSize",

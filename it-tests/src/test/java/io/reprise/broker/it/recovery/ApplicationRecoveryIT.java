@@ -382,7 +382,7 @@ class ApplicationRecoveryIT {
         cli.run("recover holes --queue holes --pause --yes").ok();
 
         CompletableFuture<String> recovery = CompletableFuture.supplyAsync(
-                () -> cli.run("recover holes --queue holes --restored --yes").ok());
+                () -> cli.run("recover holes --queue holes --restored --yes").failed(1));
         Awaitility.await()
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> recovery.isDone()
@@ -436,7 +436,7 @@ class ApplicationRecoveryIT {
         assertThat(cli.run("recover whole --dry-run").failed(2)).contains("--queue");
         assertThat(cli.run("recover whole --queue plain --dry-run").ok())
                 .containsPattern("plain +1 +0 +1")
-                .contains("outputs again");
+                .contains("is dropped");
         assertThat(cli.run("recover whole --queue plain --pause --yes").failed(1))
                 .contains("--accept-gap");
         cli.run("replay start plain --restore-point whole --accept-gap").ok();

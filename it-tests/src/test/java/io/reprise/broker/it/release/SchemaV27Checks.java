@@ -48,11 +48,11 @@ abstract class SchemaV27Checks extends SchemaV24Checks {
     void missesTheBackupFileThatThePointNames() {
         Recoveries recoveries = replay.recoveries(caller());
         long id = recoveries
-                .begin(new RecoveryRequest("identified", EndpointNames.ofQueues("identified"), RecoveryOptions.DEFAULT))
+                .begin(new RecoveryRequest("identified", EndpointNames.ofQueues("identified"), RecoveryOptions.KEEP_SENDS))
                 .id();
         await().until(() -> recoveries.get(id).state() == RecoveryState.STOPPED);
 
-        assertThat(recoveries.redo(id, RecoveryOptions.DEFAULT).risks())
+        assertThat(recoveries.redo(id, RecoveryOptions.KEEP_SENDS).risks())
                 .filteredOn(risk -> risk.kind() == RecoveryRisk.Kind.UNVERIFIED_BACKUP)
                 .map(RecoveryRisk::subject)
                 .containsExactly("shop");

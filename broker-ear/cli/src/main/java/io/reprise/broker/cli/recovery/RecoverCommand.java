@@ -42,9 +42,11 @@ public final class RecoverCommand implements Callable<Integer> {
 
     @Option(
             names = "--drop-sends",
+            negatable = true,
             description =
-                    "Drop what consumers send in a redone transaction, because it was sent the first time. An application's point always does.")
-    boolean dropSends;
+                    "Drop what consumers send in a redone transaction, because it was sent the first time. This is the default.")
+    @Nullable
+    Boolean dropSends;
 
     @Option(
             names = "--parallel",
@@ -130,7 +132,10 @@ public final class RecoverCommand implements Callable<Integer> {
 
     private Recovery recoveryOf(List<Endpoint> endpoints) {
         Map<String, Object> options = new HashMap<>(
-                Map.of("dropSends", dropSends, "parallel", parallel, "acceptGap", acceptGap, "ratePerSecond", rate));
+                Map.of("parallel", parallel, "acceptGap", acceptGap, "ratePerSecond", rate));
+        if (dropSends != null) {
+            options.put("dropSends", dropSends);
+        }
         if (batchSize > 0) {
             options.put(Recovery.BATCH_SIZE, batchSize);
         }
@@ -160,8 +165,11 @@ public final class RecoverCommand implements Callable<Integer> {
     /** It never defaults to all endpoints, because other applications would repeat work that they have not lost. */
     private List<Endpoint> endpoints() {
         JsonObject stored = session.semp().monitor(RestorePointCommands.path(point));
-        boolean takesThoseOfThePoint = named.list().isEmpty()
-                || !RestorePointCommands.applicationsOf(stored).isEmpty();
+        boolean isForApplications = !RestorePointCommands.applicationsOf(stored).isEmpty();
+        if (isForApplications && Boolean.FALSE.equals(dropSends)) {
+            throw ExitCode.USAGE.failure("--no-drop-sends needs a point that names no application.");
+        }
+        boolean takesThoseOfThePoint = named.list().isEmpty() || isForApplications;
         List<Endpoint> endpoints = takesThoseOfThePoint
                 ? Stream.concat(Endpoint.listedIn(stored).stream(), named.list().stream())
                         .distinct()
@@ -219,7 +227,7 @@ public final class RecoverCommand implements Callable<Integer> {
 
     private String continuation() {
         SuggestedCommand command = session.suggest("recover --restored")
-                .with("--drop-sends", dropSends)
+                .with("--no-drop-sends", Boolean.FALSE.equals(dropSends))
                 .with("--parallel", parallel)
                 .with("--batch", batchSize > 0 ? Integer.toString(batchSize) : null)
                 .with("--accept-gap", acceptGap)

@@ -109,7 +109,10 @@ final class Recovery {
                     reason(begun) + " That can change the restored database. Use --pause, and restore it again.");
         } else {
             id = Fields.number(begun, RecoveryCommands.ID);
-            Stream.of("dropSends", "parallel").filter(begun::getBoolean).forEach(option -> options.put(option, true));
+            options.putIfAbsent("dropSends", begun.getBoolean("dropSends"));
+            if (begun.getBoolean("parallel")) {
+                options.put("parallel", true);
+            }
             if (begun.getInt(BATCH_SIZE, 1) > 1) {
                 options.putIfAbsent(BATCH_SIZE, begun.getInt(BATCH_SIZE));
             }
@@ -173,7 +176,7 @@ final class Recovery {
         recoveries.act(id, "redo", options);
     }
 
-    /** Prints the result, and fails if work of the plan was not redone. */
+    /** Prints the result, and fails if the recovery is incomplete. */
     void report(RecoveryPlan plan, boolean wait) throws InterruptedException {
         String result = wait ? result(awaitEnd()) : started(status(), plan);
         session.print(Fields.array(session.printsJson() ? endpoints.replayStates() : List.of()), result);
@@ -181,8 +184,11 @@ final class Recovery {
 
     /** The redo may still wait for its application or a consumer. */
     private String started(JsonObject status, RecoveryPlan plan) {
-        if (Set.of("complete", "incomplete").contains(state(status))) {
+        if (state(status).equals("complete")) {
             return plan.resumed();
+        }
+        if (state(status).equals("incomplete")) {
+            return result(status);
         }
         if (!state(status).equals("redoing")) {
             throw unexpected(status);
@@ -193,7 +199,6 @@ final class Recovery {
                         "The recovery continues; see " + session.mention("recovery list") + ". " + reason(status));
     }
 
-    /** What the plan showed as missing is no failure. */
     private String result(JsonObject status) {
         boolean isComplete = state(status).equals("complete");
         if (!isComplete && !state(status).equals("incomplete")) {
@@ -207,7 +212,7 @@ final class Recovery {
         String summary = status.getString("summary", "");
         String result = summary.isEmpty() ? (verdict + " " + reason(status)).strip() : summary;
         risks(status).forEach(session.printsJson() ? session.terminal()::note : session.terminal()::line);
-        if (differs || Fields.number(status, "skippedMsgCount") > 0) {
+        if (!isComplete) {
             throw ExitCode.FAILED.failure(result);
         }
         return result;

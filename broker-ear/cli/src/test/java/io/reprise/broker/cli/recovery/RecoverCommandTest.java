@@ -64,6 +64,25 @@ class RecoverCommandTest {
                 .contains("The log was trimmed.", "Delivery stays stopped.");
     }
 
+    @ParameterizedTest
+    @CsvSource({"--yes", "--yes --no-wait", "--yes --accept-gap"})
+    void anIncompleteRecoveryFails(String options) {
+        answerRecovery("'state':'incomplete','redoneMsgCount':1,'reason':'Each message is redone once.'");
+
+        assertThat(broker.run(1, "recover p --queue q --exec true " + options)).contains("redone once");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--yes, false", "--yes --no-drop-sends, true"})
+    void sendsAreKeptOnlyOnRequest(String options, boolean keeps) {
+        answerRecovery("'state':'complete'");
+
+        broker.run(0, "recover p --queue q --exec true " + options);
+
+        assertThat(broker.requests().stream().anyMatch(request -> request.body().contains("\"dropSends\":false")))
+                .isEqualTo(keeps);
+    }
+
     @Test
     void withYesThePlanIsShownOnceAfterTheStop() {
         answerRecovery("'state':'redoing','reason':''", 4);

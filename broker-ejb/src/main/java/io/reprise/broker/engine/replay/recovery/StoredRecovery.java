@@ -244,7 +244,7 @@ record StoredRecovery(
         if (!EntryCodec.isIntact(row.content()) || row.content()[0] != FORMAT) {
             return new StoredRecovery(
                     row.recoveryId(),
-                    new RecoveryRequest("", EndpointNames.ALL, RecoveryOptions.DEFAULT),
+                    new RecoveryRequest("", EndpointNames.ALL, RecoveryOptions.KEEP_SENDS),
                     0,
                     new CommitRange(0, Long.MAX_VALUE),
                     Map.of(),

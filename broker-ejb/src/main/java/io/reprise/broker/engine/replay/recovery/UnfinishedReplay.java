@@ -33,7 +33,7 @@ record UnfinishedReplay(long id, Set<Long> endpointIds, long lossCommitNo, Map<L
     public RecoveryRow toRow(String vpn) {
         return new StoredRecovery(
                         -id,
-                        new RecoveryRequest("", EndpointNames.ALL, RecoveryOptions.DEFAULT),
+                        new RecoveryRequest("", EndpointNames.ALL, RecoveryOptions.KEEP_SENDS),
                         0,
                         new CommitRange(lossCommitNo, lossCommitNo),
                         endpointIds.stream().collect(Collectors.toMap(endpointId -> endpointId, endpointId -> 0)),

@@ -31,7 +31,7 @@ class ConsumerRisksTest extends RecoveryFixture {
     void concurrentSessionsWithoutATransactionAreNamedInThePlanAndTheResultAlsoWhenTheyHaveGone() {
         session("q");
         process("a", "b");
-        assertThat(planned(RecoveryOptions.DEFAULT))
+        assertThat(planned(RecoveryOptions.KEEP_SENDS))
                 .singleElement()
                 .extracting(RecoveryRisk::text)
                 .asString()
@@ -39,7 +39,7 @@ class ConsumerRisksTest extends RecoveryFixture {
         assertThat(planned(PARALLEL)).isEmpty();
         broker.reopen(VPN);
 
-        long id = recover(RecoveryOptions.DEFAULT);
+        long id = recover(RecoveryOptions.KEEP_SENDS);
         broker.reopen(VPN);
         redo(2);
 
@@ -57,7 +57,7 @@ class ConsumerRisksTest extends RecoveryFixture {
         }
         broker.reopen(VPN);
 
-        assertThat(planned(RecoveryOptions.DEFAULT))
+        assertThat(planned(RecoveryOptions.KEEP_SENDS))
                 .singleElement()
                 .returns(Kind.NOT_RESTARTED, RecoveryRisk::kind)
                 .returns("queue 'r'", RecoveryRisk::subject);
@@ -66,12 +66,12 @@ class ConsumerRisksTest extends RecoveryFixture {
     @Test
     void aSingleSessionKeepsItsOrderUntilAnotherEndpointHasWork() {
         process("a", "b");
-        assertThat(planned(RecoveryOptions.DEFAULT)).isEmpty();
+        assertThat(planned(RecoveryOptions.KEEP_SENDS)).isEmpty();
 
         publish("r", "c");
         acknowledge(take("r", 1).get(0));
 
-        assertThat(planned(RecoveryOptions.DEFAULT))
+        assertThat(planned(RecoveryOptions.KEEP_SENDS))
                 .extracting(RecoveryRisk::subject)
                 .containsExactly("q", "r");
     }

@@ -221,10 +221,10 @@ class RecoveryOrderTest extends RecoveryFixture {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void onlyTheOptionDropsSendsAndOnlyThoseOfRedoneTransactions(boolean drops) {
+    void onlyTheSendsOfRedoneTransactionsAreDroppedUnlessTheyAreKept(boolean drops) {
         process("redone");
         publish("q", "new");
-        recover(drops ? RecoveryOptions.DROP_SENDS : RecoveryOptions.DEFAULT);
+        recover(drops ? RecoveryOptions.DEFAULT : RecoveryOptions.KEEP_SENDS);
         ConsumerSession session = session("q");
 
         for (int n = 0; n < 2; n++) {
@@ -244,7 +244,7 @@ class RecoveryOrderTest extends RecoveryFixture {
         Message reply = TestVpn.message("#P2P/QUE/#TEMP/gone", "reply");
         process("request");
         assertThatThrownBy(() -> vpn.requireSend(reply, 0)).hasMessageContaining("does not exist");
-        long id = recover(drops ? RecoveryOptions.DROP_SENDS : RecoveryOptions.DEFAULT);
+        long id = recover(drops ? RecoveryOptions.DEFAULT : RecoveryOptions.KEEP_SENDS);
 
         Delivery request = TestVpn.next(session("q"));
         for (long other : List.of(0L, request.msgId() + 1)) {

@@ -127,7 +127,7 @@ class RemoteRedoTest {
     void aConsumerThatWorksAsBeforeFinishes(Kind kind, int batch) throws Exception {
         Consumer consumer = backUpAndProcess(kind, batch);
 
-        long id = recover(RecoveryOptions.DEFAULT);
+        long id = recover(RecoveryOptions.KEEP_SENDS);
 
         process(consumer, TEXTS, batch);
         await(id, RecoveryState.COMPLETE);
@@ -137,7 +137,7 @@ class RemoteRedoTest {
     @EnumSource(names = {"AMQP_CLIENT", "AMQP_TRANSACTED", "CORE_CLIENT", "CORE_TRANSACTED", "MQTT", "HTTP"})
     void aConsumerThatWaitsForALargerBatchIsNamedInAnOrderedAndAParallelRedo(Kind kind) throws Exception {
         Consumer consumer = backUpAndProcess(kind, 1);
-        long ordered = recover(RecoveryOptions.DEFAULT);
+        long ordered = recover(RecoveryOptions.KEEP_SENDS);
 
         assertThat(consumer.receive()).isEqualTo("a");
 
@@ -159,10 +159,10 @@ class RemoteRedoTest {
     void thePlanAndTheResultSayThatARemoteConsumerIsNotRestarted(Kind kind) throws Exception {
         Consumer consumer = backUpAndProcess(kind, 1);
         List<RecoveryRisk> planned = recoveries
-                .preview(new RecoveryRequest("p", EndpointNames.ofQueues(queue), RecoveryOptions.DEFAULT))
+                .preview(new RecoveryRequest("p", EndpointNames.ofQueues(queue), RecoveryOptions.KEEP_SENDS))
                 .risks();
 
-        long id = recover(RecoveryOptions.DEFAULT);
+        long id = recover(RecoveryOptions.KEEP_SENDS);
         process(consumer, TEXTS, 1);
         await(id, RecoveryState.COMPLETE);
 
@@ -177,7 +177,7 @@ class RemoteRedoTest {
     void aCoreClientThatAcknowledgesLazilyIsNamedAndCanBeReplaced() throws Exception {
         backUpAndProcess(Kind.CORE_AUTO, 1);
         disconnect();
-        long id = recover(RecoveryOptions.DEFAULT);
+        long id = recover(RecoveryOptions.KEEP_SENDS);
 
         assertThat(connect(Kind.CORE_DUPS_OK).receive()).isEqualTo("a");
 
