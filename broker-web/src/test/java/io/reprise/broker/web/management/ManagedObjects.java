@@ -86,6 +86,7 @@ public final class ManagedObjects {
                     readOnly(MessageContentFields.addTo(MessageRows.columns(collection, true), true)));
         }
         objects.put("MsgVpnReplayLog", new ManagedObject(ReplayLogCall.columns(), ReplayLogAttributes.ALL.all()));
+        objects.put("MonitorMsgVpnReplayStatus", readOnly(MonitorEndpoints.REPLAY_COLUMNS));
         objects.put(
                 "MonitorMsgVpnReplayLog", new ManagedObject(MonitorReplayLogs.COLUMNS, ReplayLogAttributes.ALL.all()));
         objects.put(

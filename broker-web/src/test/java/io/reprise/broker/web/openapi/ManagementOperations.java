@@ -233,6 +233,8 @@ final class ManagementOperations {
                         .list("MonitorMsgVpn{Endpoint}"),
                 Description.of("MonitorEndpoints.read", "A {endpoint}'s statistics and replay state.")
                         .object("MonitorMsgVpn{Endpoint}"),
+                Description.of("MonitorEndpoints.replayStatus", "A {endpoint}'s replay state. A client needs the permission to read it.")
+                        .object("MonitorMsgVpnReplayStatus"),
                 Description.of("Messages.list", "Lists the messages on a {endpoint} by id.")
                         .with(List.of(Parameters.query(
                                 "content",

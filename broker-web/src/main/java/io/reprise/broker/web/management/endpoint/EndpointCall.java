@@ -50,7 +50,7 @@ public final class EndpointCall extends VpnCall {
     public Map<String, String> links(String api, String objectName) {
         List<String> childCollections = new ArrayList<>(List.of("subscriptions"));
         if (api.equals("monitor")) {
-            childCollections.addAll(List.of("msgs", "txFlows", "settings", "recentTraffic"));
+            childCollections.addAll(List.of("msgs", "txFlows", "settings", "recentTraffic", "replayStatus"));
             if (kind() == EndpointKind.QUEUE) {
                 childCollections.add("deadLetterLines");
             }

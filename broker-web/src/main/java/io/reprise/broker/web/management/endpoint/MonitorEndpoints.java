@@ -1,5 +1,9 @@
 package io.reprise.broker.web.management.endpoint;
 
+import java.util.LinkedHashMap;
+import io.reprise.broker.web.security.Callers;
+import io.reprise.broker.web.security.RequestRoles;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.EndpointView;
@@ -17,7 +21,9 @@ import io.reprise.broker.web.semp.ListQuery;
 import io.reprise.broker.web.semp.ObjectQuery;
 import io.reprise.broker.web.semp.Row;
 import jakarta.annotation.security.RolesAllowed;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -33,6 +39,9 @@ import java.util.Objects;
 public final class MonitorEndpoints extends EngineResource {
     private static final String COLLECTION = "monitor/msgVpns/{vpn}/{collection:queues|topicEndpoints}";
     private static final int MAX_READS = 5;
+    private static final String BIND_COUNT = "bindCount";
+
+    public static final Columns REPLAY_COLUMNS = Columns.none().andComponentsOf(EndpointReplayStatistics.class).and(BIND_COUNT, Long.class);
 
     @GET
     @Path(COLLECTION)
@@ -57,6 +66,22 @@ public final class MonitorEndpoints extends EngineResource {
         VpnTraffic traffic = broker().administration(call.vpn()).traffic();
         return query.respond(ReadStart.asOneRead(() -> row(call, vpn, traffic, call.requireEndpoint(vpn))))
                 .build();
+    }
+
+    /** Whoever may start a replay may follow it, so a client gets this part of an endpoint that it may read. */
+    @GET
+    @Path(COLLECTION + "/{name}/replayStatus")
+    @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR, Roles.CLIENT})
+    public Response replayStatus(@BeanParam EndpointCall call, @Context HttpServletRequest request) {
+        ObjectQuery query = ObjectQuery.read(call.semp(), REPLAY_COLUMNS);
+        Caller caller = RequestRoles.inVpn(call.vpn(), Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR)
+                ? call.managementCaller()
+                : Caller.client(call.vpn(), Callers.of(request, call.vpn()));
+        Map<String, Object> attributes = new LinkedHashMap<>();
+        StatisticsAttributes.addTo(attributes, EndpointReplayStatistics.of(replay.status(caller, call.kind(), call.name())));
+        VpnEndpoints vpn = routing.endpoints(call.managementCaller());
+        attributes.put(BIND_COUNT, (long) vpn.endpointStatistics(call.kind(), call.name()).bindCount());
+        return query.respond(new Row(call.name(), attributes, Map.of())).build();
     }
 
     public static Columns columns(EndpointCollection collection) {

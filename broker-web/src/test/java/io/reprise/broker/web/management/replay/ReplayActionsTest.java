@@ -401,6 +401,18 @@ class ReplayActionsTest {
         assertThat(acceptedActions()).hasSize(status == 200 ? 2 : 0);
     }
 
+    @ParameterizedTest
+    @CsvSource({"consume, 200", "no-access, 403"})
+    void aClientMayFollowTheReplayThatItMayStart(String permission, int status) {
+        server.as("admin").json("PUT", "SEMP/v2/config/msgVpns/default/queues/mine", "{'accessType':'exclusive','permission':'" + permission + "'}");
+        assertThat(putAction("client", "queues/mine/startReplay", "{}").status()).isEqualTo(status);
+
+        TestResponse answer = server.as("client").get("SEMP/v2/monitor/msgVpns/default/queues/mine/replayStatus");
+
+        assertThat(answer.status()).isEqualTo(status);
+        assertThat(answer.text().contains("\"replayStartCount\":1")).isEqualTo(status == 200);
+    }
+
     @Test
     void operatorMayReplayANonExclusiveEndpoint() {
         server.as("admin").json("PUT", "SEMP/v2/config/msgVpns/default/queues/all", "{'accessType':'non-exclusive'}");
