@@ -18,6 +18,7 @@ import { createButton, deleteButton, editButton } from "../objects/editor.js";
 import { RestorePoints } from "./points.js";
 import { lossConsent } from "../objects/losses.js";
 import { ReplayProgress, RunningReplays } from "./progress.js";
+import { LogRange, rangeQuery } from "./range.js";
 import { StartReplay } from "./start.js";
 
 const BYTES_PER_MB = 1_000_000;
@@ -166,9 +167,15 @@ function LoggedMessages({ path }) {
   return h(
     Card,
     { title: "Newest first" },
+    h(LogRange, null),
     can("browse") && h(MessageSearch, null),
     h(PagedTable, {
-      page: usePagedList(`${path}/msgs`, { ...searchQuery(), order: "desc", select: "msgId,topic,size,spooledTime" }),
+      page: usePagedList(`${path}/msgs`, {
+        ...searchQuery(),
+        ...rangeQuery(),
+        order: "desc",
+        select: "msgId,topic,size,spooledTime",
+      }),
       rowKey: "msgId",
       columns: [
         ID_COLUMN,
@@ -176,7 +183,7 @@ function LoggedMessages({ path }) {
         numberColumn("Size", "size", bytes),
         timeColumn("Received", "spooledTime"),
       ],
-      empty: placeholder("tray", "The replay log is empty"),
+      empty: placeholder("tray", Object.values(rangeQuery()).some(Boolean) ? "No messages in this range" : "The replay log is empty"),
     }),
     openMessage(
       path,

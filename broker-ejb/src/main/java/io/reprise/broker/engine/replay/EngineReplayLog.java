@@ -2,6 +2,8 @@ package io.reprise.broker.engine.replay;
 
 import static io.reprise.broker.engine.replay.feed.LogReader.translatingReadFailures;
 
+import io.reprise.broker.engine.commit.Outcomes;
+import io.reprise.broker.model.replay.LogSelection;
 import io.reprise.broker.engine.commit.CommitCounters;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.read.StoredContent;
@@ -109,17 +111,26 @@ record EngineReplayLog(CallScope scope) implements ReplayLog {
 
     @Override
     public LoggedMatches search(MessageSearch request, boolean descending) {
-        return ReadStart.asOneRead(() -> searchPages(request, descending));
+        return searchIn(LogSelection.ALL, request, descending);
     }
 
-    private LoggedMatches searchPages(MessageSearch request, boolean descending) {
+    @Override
+    public LoggedMatches searchIn(LogSelection selection, MessageSearch request, boolean descending) {
+        return ReadStart.asOneRead(() -> searchPages(selection, request, descending));
+    }
+
+    private LoggedMatches searchPages(LogSelection selection, MessageSearch request, boolean descending) {
         VpnCore core = accessAfterSends().core();
         TimedSearch search = new TimedSearch(request, core.reader(), core.clock());
+        TimedSearch.Batches<LoggedMessage> batches = (from, limit) -> (descending
+                        ? before(Math.min(from - 1, selection.throughMsgId()) + 1, limit)
+                        : after(Math.max(from, selection.afterMsgId()), limit))
+                .stream().filter(selection::isInRange).toList();
         List<LoggedMessage> found = new ArrayList<>();
         SearchProgress progress = translatingReadFailures(() -> search.run(
-                descending ? this::before : this::after,
+                batches,
                 LoggedMessage::msgId,
-                message -> search.matches(message.msgId(), 0, null),
+                message -> selection.hasTopicOf(message) && search.matches(message.msgId(), 0, null),
                 found));
         return new LoggedMatches(found, progress);
     }

@@ -67,6 +67,10 @@ public interface ReplayLog {
     @Forwarded(QUERY)
     LoggedMatches search(MessageSearch search, boolean descending);
 
+    /** Like {@link #search}, within a part of the log. It reads no content outside that part. */
+    @Forwarded(QUERY)
+    LoggedMatches searchIn(LogSelection selection, MessageSearch search, boolean descending);
+
     /** Returns a message with its properties and body; empty if it is not in the log. */
     @Forwarded(QUERY)
     Optional<Message> message(long msgId);
@@ -75,14 +79,14 @@ public interface ReplayLog {
     @Forwarded(QUERY)
     boolean isWithdrawn(long msgId);
 
-    /** Removes the messages accepted strictly before a time, and returns the number removed. */
+    /** Removes the messages accepted strictly before a time, and returns the number removed. Throws {@code NOT_ALLOWED} if a recovery needs one. */
     @Forwarded(CHANGE)
     long trimOlderThan(Instant time);
 
     /**
      * Removes the messages before the given one, and returns the number removed.
      *
-     * @throws io.reprise.broker.model.error.BrokerException {@code INVALID_PARAMETER} for an id of another VPN
+     * @throws io.reprise.broker.model.error.BrokerException {@code INVALID_PARAMETER} for an id of another VPN, or {@code NOT_ALLOWED} if a recovery needs one
      */
     @Forwarded(CHANGE)
     long trimBefore(ReplicationGroupMsgId id);

@@ -313,6 +313,9 @@ final class ManagementOperations {
                                 "Lists the logged messages. Payloads require the admin or browse role. A "
                                         + "filtered list has no count.")
                         .with(List.of(
+                                Parameters.query("receivedFrom", Parameters.text(), "Searches the messages received at or after this time."),
+                                Parameters.query("receivedTo", Parameters.text(), "Searches the messages received until this time."),
+                                Parameters.query("topic", Parameters.text(), "Searches the messages whose topic matches this filter."),
                                 Parameters.query(
                                         "order", Parameters.oneOf("asc", "asc", "desc"), "Sort order by message id."),
                                 Parameters.query(

@@ -23,9 +23,9 @@ import java.util.function.LongSupplier;
  * The parameters that turn a list of messages into a search. Used for one request.
  *
  * @param selector empty for all messages
- * @param hasTimeLimit whether the request sets one
+ * @param isSearch whether it is one even without a selector, because the request sets a time limit or another criterion
  */
-public record SearchQuery(String selector, boolean hasTimeLimit, SearchTime time) {
+public record SearchQuery(String selector, boolean isSearch, SearchTime time) {
 
     public static final String SELECTOR = "selector";
 
@@ -34,7 +34,11 @@ public record SearchQuery(String selector, boolean hasTimeLimit, SearchTime time
             Map.of("correlationId", "JMSCorrelationID", "messageId", "JMSMessageID");
 
     /** The matches of one call to the engine. */
-    public record Found(List<Row> rows, SearchProgress progress) {}
+    public record Found(List<Row> rows, SearchProgress progress, List<String> warnings) {
+        public Found(List<Row> rows, SearchProgress progress) {
+            this(rows, progress, List.of());
+        }
+    }
 
     public static SearchQuery read(QueryParameters parameters, Problems problems) {
         String selector =
@@ -53,7 +57,12 @@ public record SearchQuery(String selector, boolean hasTimeLimit, SearchTime time
     /** Returns the query for the messages that also match another selector. */
     public SearchQuery and(String other) {
         boolean both = !selector.isEmpty() && !other.isEmpty();
-        return new SearchQuery(both ? "(" + selector + ") AND " + other : selector + other, hasTimeLimit, time);
+        return new SearchQuery(both ? "(" + selector + ") AND " + other : selector + other, isSearch, time);
+    }
+
+    /** Returns the query for a listing that has criteria of its own. */
+    public SearchQuery narrowed() {
+        return new SearchQuery(selector, true, time);
     }
 
     /** Returns the search of a listing, or the listing itself if the request asks for none. {@code start} is exclusive. */
@@ -62,7 +71,7 @@ public record SearchQuery(String selector, boolean hasTimeLimit, SearchTime time
         if (!selector.isEmpty()) {
             Payloads.requireAccess(call);
         }
-        return selector.isEmpty() && !hasTimeLimit
+        return selector.isEmpty() && !isSearch
                 ? all
                 : new Search(all, selector, time, start, engine, new ArrayList<>());
     }
@@ -95,9 +104,10 @@ public record SearchQuery(String selector, boolean hasTimeLimit, SearchTime time
         public Batch readAfter(String afterName, int limit) {
             long fromMsgId = afterName.isEmpty() ? start.getAsLong() : MessageListing.parseMsgId(afterName);
             Found found = engine.apply(new MessageSearch(selector, fromMsgId, limit, time.remaining()));
-            if (warnings.isEmpty() && !found.progress().nearMiss().isEmpty()) {
+            if (found.warnings().containsAll(warnings) && !found.progress().nearMiss().isEmpty()) {
                 warnings.add(found.progress().nearMiss());
             }
+            found.warnings().stream().filter(warning -> !warnings.contains(warning)).forEach(warnings::add);
             time.expireIf(found.progress().timedOut());
             return new Batch(
                     found.rows(),

@@ -1,5 +1,8 @@
 package io.reprise.broker.web.management.replay;
 
+import static io.reprise.broker.web.management.replay.LogParameters.TOPIC;
+
+import io.reprise.broker.model.replay.LogSelection;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.json.MessageLineWriter;
@@ -26,16 +29,13 @@ import java.util.Set;
 /**
  * A range of the replay log to export. It holds the {@link ExportHeadStart} in memory, and then one message at a time.
  *
- * @param afterMsgId the id that {@code start} was resolved to
- * @param throughMsgId the inclusive end
- * @param filters the topics to export; all if there are none
+ * @param start what the selection begins with, as it was requested
  */
-record LogExport(ReplayLog log, ReplayStart start, long afterMsgId, long throughMsgId, List<TopicFilter> filters) {
+record LogExport(ReplayLog log, ReplayStart start, LogSelection selection) {
     private static final String FROM_TIME = "fromTime";
     private static final String AFTER_MSG = "afterMsg";
     private static final String TO_TIME = "toTime";
     private static final String TO_MSG = "toMsg";
-    private static final String TOPIC = "topic";
     private static final String ACCEPT_GAP = "acceptGap";
     private static final int PAGE_SIZE = 1_000;
 
@@ -44,16 +44,17 @@ record LogExport(ReplayLog log, ReplayStart start, long afterMsgId, long through
         Problems problems = new Problems();
         QueryParameters query = QueryParameters.read(
                 parameters, Set.of(FROM_TIME, AFTER_MSG, TO_TIME, TO_MSG, TOPIC, ACCEPT_GAP), Set.of(TOPIC), problems);
-        Optional<Instant> from = time(query, FROM_TIME, AFTER_MSG, clock, problems);
-        Optional<Instant> to = time(query, TO_TIME, TO_MSG, clock, problems);
+        Optional<Instant> from = LogParameters.time(query, FROM_TIME, clock, problems);
+        Optional<Instant> to = LogParameters.endTime(query, TO_TIME, clock, problems);
+        LogParameters.rejectBoth(query, FROM_TIME, AFTER_MSG, problems);
+        LogParameters.rejectBoth(query, TO_TIME, TO_MSG, problems);
         Optional<Long> after = LoggedMessageListing.msgId(query, AFTER_MSG, origin, problems);
         Optional<Long> through = LoggedMessageListing.msgId(query, TO_MSG, origin, problems);
         if ((from.isPresent() && to.isPresent() && to.get().isBefore(from.get()))
                 || through.orElse(Long.MAX_VALUE) < after.orElse(0L)) {
             problems.addInvalid("end of the range", "before its start", "at or after its start");
         }
-        List<TopicFilter> filters = new ArrayList<>();
-        query.all(TOPIC).forEach(text -> problems.check(() -> filters.add(TopicFilter.of(text))));
+        List<TopicFilter> filters = LogParameters.filters(query, problems);
         boolean acceptGap = query.oneOf(ACCEPT_GAP, problems, "true", "false")
                 .map(Boolean::parseBoolean)
                 .orElse(false);
@@ -65,35 +66,20 @@ record LogExport(ReplayLog log, ReplayStart start, long afterMsgId, long through
         return new LogExport(
                 log,
                 start,
-                log.beforeStart(start),
+                new LogSelection(log.beforeStart(start),
                 Math.min(
                         newest,
                         through.or(() -> to.map(time -> log.beforeTime(time.plusMillis(1))))
                                 .orElse(newest)),
-                filters);
-    }
-
-    private static Optional<Instant> time(
-            QueryParameters query, String name, String alternative, InstantSource clock, Problems problems) {
-        String text = query.get(name);
-        if (text == null) {
-            return Optional.empty();
-        }
-        if (query.get(alternative) != null) {
-            problems.addInvalid("parameters " + name + " and " + alternative, "both", "one of the two");
-        }
-        boolean endsWithWholeSecond =
-                name.equals(TO_TIME) && ReplayTime.UNIX_SECONDS.matcher(text).matches();
-        return problems.parse(() ->
-                ReplayTime.parse("parameter " + name, text).resolve(clock).plusMillis(endsWithWholeSecond ? 999 : 0));
+                filters));
     }
 
     /** Throws if trimming overtakes the export and would leave a gap. Within the head start, it moves a start that accepts a gap. */
     void writeTo(MessageLineWriter out) throws IOException {
         ExportHeadStart lines = new ExportHeadStart(out);
-        List<LoggedMessage> page = log.after(afterMsgId, PAGE_SIZE);
+        List<LoggedMessage> page = log.after(selection.afterMsgId(), PAGE_SIZE);
         requireWhole();
-        for (int index = 0; index < page.size() && page.get(index).msgId() <= throughMsgId; index++) {
+        for (int index = 0; index < page.size() && selection.isInRange(page.get(index)); index++) {
             LoggedMessage logged = page.get(index);
             lines.pass();
             if (index == PAGE_SIZE - 1) {
@@ -103,7 +89,7 @@ record LogExport(ReplayLog log, ReplayStart start, long afterMsgId, long through
                     startAfter(logged, lines);
                 }
                 index = -1;
-            } else if (matches(TopicName.of(logged.topic()))) {
+            } else if (selection.hasTopicOf(logged)) {
                 Optional<Message> message = log.message(logged.msgId());
                 if (message.isPresent() && message.get().properties().containsKey(KeyProperties.SCHEDULE_KEY)) {
                     if (log.isWithdrawn(logged.msgId())) {
@@ -134,11 +120,5 @@ record LogExport(ReplayLog log, ReplayStart start, long afterMsgId, long through
 
     private void requireWhole() {
         log.beforeStart(start);
-    }
-
-    private boolean matches(TopicName topic) {
-        return filters.stream().noneMatch(filter -> filter.isException() && filter.matches(topic))
-                && (filters.stream().allMatch(TopicFilter::isException)
-                        || filters.stream().anyMatch(filter -> filter.matches(topic)));
     }
 }

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The messages of the replay log. A row's name is its message id, so trimming does not shift the pages. */
-record LoggedMessageListing(ReplayLog log, LoggedMessageRows rows, SortOrder order, SearchQuery search)
+record LoggedMessageListing(ReplayLog log, LoggedMessageRows rows, SortOrder order, LogSearchRange range, SearchQuery search)
         implements Listing {
     private static final String ORDER = "order";
     private static final String FROM_TIME = "fromTime";
@@ -31,7 +31,7 @@ record LoggedMessageListing(ReplayLog log, LoggedMessageRows rows, SortOrder ord
 
     /** The query parameters that are accepted in addition to those of every list. */
     static final Set<String> PARAMETERS =
-            Set.of(ORDER, FROM_TIME, FROM_MSG, SearchQuery.SELECTOR, SearchTime.PARAMETER);
+            Set.of(ORDER, FROM_TIME, FROM_MSG, LogSearchRange.FROM, LogSearchRange.TO, LogParameters.TOPIC, SearchQuery.SELECTOR, SearchTime.PARAMETER);
 
     /**
      * The direction of the listing, and the start of its first page.
@@ -44,16 +44,10 @@ record LoggedMessageListing(ReplayLog log, LoggedMessageRows rows, SortOrder ord
         /** Parses the parameters, and adds any errors to {@code problems}. A message id must have the VPN's id prefix, {@code origin}. */
         static SortOrder read(QueryParameters parameters, long origin, InstantSource clock, Problems problems) {
             String order = parameters.oneOf(ORDER, problems, "asc", "desc").orElse("asc");
-            String time = parameters.get(FROM_TIME);
-            String message = parameters.get(FROM_MSG);
-            if (time != null && message != null) {
-                problems.addInvalid("parameters " + FROM_TIME + " and " + FROM_MSG, "both", "one of the two");
-            }
+            LogParameters.rejectBoth(parameters, FROM_TIME, FROM_MSG, problems);
             return new SortOrder(
                     "desc".equals(order),
-                    Optional.ofNullable(time)
-                            .flatMap(text -> problems.parse(() -> ReplayTime.parse("parameter " + FROM_TIME, text)
-                                    .resolve(clock))),
+                    LogParameters.time(parameters, FROM_TIME, clock, problems),
                     LoggedMessageListing.msgId(parameters, FROM_MSG, origin, problems));
         }
     }
@@ -111,10 +105,11 @@ record LoggedMessageListing(ReplayLog log, LoggedMessageRows rows, SortOrder ord
 
     @Override
     public Listing selecting(String selector) {
-        return search.and(selector).applyTo(rows.call(), this, this::start, request -> {
-            LoggedMatches matches = log.search(request, order.descending());
+        SearchQuery query = range.isWholeLog() ? search.and(selector) : search.and(selector).narrowed();
+        return query.applyTo(rows.call(), this, this::start, request -> {
+            LoggedMatches matches = log.searchIn(range.resolve(log), request, order.descending());
             return new SearchQuery.Found(
-                    matches.messages().stream().map(rows::row).toList(), matches.progress());
+                    matches.messages().stream().map(rows::row).toList(), matches.progress(), range.warnings(log));
         });
     }
 
