@@ -1,7 +1,8 @@
 import { h } from "preact";
 import { useState } from "preact/hooks";
+import { requestJson } from "../../api/http.js";
 import { LOG_FILTERS, REPLAY_LOGS } from "../../api/kinds.js";
-import { act, inVpn, list } from "../../api/semp.js";
+import { inVpn, list } from "../../api/semp.js";
 import { can, canOnServer } from "../../api/session.js";
 import { usePolling } from "../../state/polling.js";
 import { link } from "../../state/route.js";
@@ -122,12 +123,12 @@ function Trim({ path }) {
   /** @param {Row} values */
   async function run({ before }) {
     const dryRun = losses.length === 0;
-    const { trimmedMsgCount } = await act(path, "trimLoggedMsgs", {
-      olderThanTime: new Date(before).toISOString(),
-      dryRun,
+    const { data, meta } = await requestJson("PUT", `SEMP/v2/action/${path}/trimLoggedMsgs`, {
+      body: JSON.stringify({ olderThanTime: new Date(before).toISOString(), dryRun }),
     });
-    const messages = plural(trimmedMsgCount, "message");
-    return dryRun && trimmedMsgCount > 0 ? setLosses([`This trims ${messages}.`]) : `Trimmed ${messages}.`;
+    const messages = plural(data.trimmedMsgCount, "message");
+    if (dryRun && data.trimmedMsgCount > 0) return setLosses([`This trims ${messages}.`, ...(meta.warnings ?? [])]);
+    return `Trimmed ${messages}.`;
   }
   return h(
     Dialog,

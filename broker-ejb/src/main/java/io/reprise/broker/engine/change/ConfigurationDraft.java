@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.change;
 
 import io.reprise.broker.engine.commit.ConfigurationPlan;
+import io.reprise.broker.engine.commit.LogHolds;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
@@ -40,6 +41,7 @@ public final class ConfigurationDraft {
     private final EndpointDirectory directory;
     private final RoutingTable routing;
     private final VpnState state;
+    private final LogHolds holds;
     private final long nowMillis;
     private final Map<EndpointKey, Difference<EndpointConfig>> endpoints = new LinkedHashMap<>();
     private final DraftObjects objects;
@@ -51,7 +53,13 @@ public final class ConfigurationDraft {
     private record EndpointKey(EndpointKind kind, String name) {}
 
     private ConfigurationDraft(
-            String vpn, EndpointDirectory directory, RoutingTable routing, VpnState state, long nowMillis) {
+            String vpn,
+            EndpointDirectory directory,
+            RoutingTable routing,
+            VpnState state,
+            LogHolds holds,
+            long nowMillis) {
+        this.holds = holds;
         this.vpn = vpn;
         this.directory = directory;
         this.routing = routing;
@@ -67,6 +75,7 @@ public final class ConfigurationDraft {
                 core.directory(),
                 core.routing(),
                 state,
+                core.replayLogQuota().holds(),
                 core.clock().millis());
     }
 
@@ -84,7 +93,7 @@ public final class ConfigurationDraft {
                 now,
                 List.of()));
         ObjectReferences.builtInObjects(now).forEach(directory.objects()::put);
-        return new ConfigurationDraft(vpn, directory, new RoutingTable(), new VpnState(), now);
+        return new ConfigurationDraft(vpn, directory, new RoutingTable(), new VpnState(), new LogHolds(), now);
     }
 
     /** Runs a step on the committer, and waits until its change is on disk. Throws if the change is rejected. */
@@ -210,6 +219,10 @@ public final class ConfigurationDraft {
         List<Runnable> all = new ArrayList<>(checks);
         all.add(this::requireRoomForSubscriptions);
         all.add(new ReplayRouteCheck(this));
+        Difference<ReplayLogConfig> log = replayLogChange;
+        if (log != null) {
+            all.add(() -> ReplayLogChangePlanner.requireUnneeded(log, state, holds, nowMillis));
+        }
         for (Runnable check : all) {
             try {
                 check.run();

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.change;
 
 import io.reprise.broker.engine.commit.ConfigurationPlan;
+import io.reprise.broker.engine.commit.LogHolds;
 import io.reprise.broker.engine.commit.ReplayLogTrim;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
@@ -8,6 +9,7 @@ import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.Trimmed;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.engine.store.ConfigurationWrites;
+import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.store.ReplayLogFilterEntity;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,6 +27,39 @@ record ReplayLogChangePlanner(String vpn, EndpointDirectory directory) {
                 before == null ? List.of() : withReplayFailures(trimEffects(before, after, state), state, nowMillis),
                 writes -> write(writes, difference),
                 () -> directory.putReplayLog(after));
+    }
+
+    /** Throws if the change would take messages from a recovery. */
+    static void requireUnneeded(
+            Difference<ReplayLogConfig> difference, VpnState state, LogHolds holds, long nowMillis) {
+        ReplayLogConfig before = difference.before();
+        ReplayLogConfig after = difference.after();
+        if (before == null) {
+            return;
+        }
+        if (after == null || !after.name().equals(before.name())) {
+            holds.refusalOfDeletion(before.label()).ifPresent(Rejected::orThrow);
+            return;
+        }
+        long quotaBytes = after.settings().maxSpoolBytes();
+        if (quotaBytes < before.settings().maxSpoolBytes()) {
+            holds.refusalOfTrim(
+                            "lower the quota of " + before.label(),
+                            state,
+                            () -> ReplayLogTrim.beyondQuota(state, quotaBytes).throughMsgId())
+                    .ifPresent(Rejected::orThrow);
+        }
+        long cutoffMillis = ReplayLogTrim.ageCutoffMillis(after.settings(), nowMillis);
+        if (cutoffMillis > ReplayLogTrim.ageCutoffMillis(before.settings(), nowMillis)) {
+            holds.refusalOfTrim(
+                            "lower maxMsgAge of " + before.label(),
+                            state,
+                            () -> state.entries()
+                                    .logged()
+                                    .olderThan(cutoffMillis)
+                                    .throughMsgId())
+                    .ifPresent(Rejected::orThrow);
+        }
     }
 
     private static List<Effect> trimEffects(ReplayLogConfig before, @Nullable ReplayLogConfig after, VpnState state) {

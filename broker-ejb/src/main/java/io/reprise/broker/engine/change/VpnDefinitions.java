@@ -23,6 +23,10 @@ public interface VpnDefinitions {
     @Forwarded(QUERY)
     List<DataLoss> losses(VpnDefinition definition, List<PlannedChange> changes);
 
+    /** Names the covered restore points that these deletions break. */
+    @Forwarded(QUERY)
+    List<String> brokenPoints(List<PlannedChange> deletions);
+
     @Forwarded(QUERY)
     List<DataLoss> lossesOfDeletion();
 

@@ -2,9 +2,8 @@ package io.reprise.broker.engine.replay;
 
 import static io.reprise.broker.engine.replay.feed.LogReader.translatingReadFailures;
 
-import io.reprise.broker.engine.commit.Outcomes;
-import io.reprise.broker.model.replay.LogSelection;
 import io.reprise.broker.engine.commit.CommitCounters;
+import io.reprise.broker.engine.commit.Outcomes;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.read.StoredContent;
 import io.reprise.broker.engine.deliver.read.TimedSearch;
@@ -24,6 +23,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.replay.LogSelection;
 import io.reprise.broker.model.replay.LoggedMatches;
 import io.reprise.broker.model.replay.LoggedMessage;
 import io.reprise.broker.model.replay.ReplayLog;
@@ -250,8 +250,17 @@ record EngineReplayLog(CallScope scope) implements ReplayLog {
         // Reads the part of the index that the commit thread will need.
         Cut unused = selectCut.apply(core.entries().logged());
         AtomicLong trimmed = new AtomicLong();
-        core.write(draft ->
-                        trimmed.set(draft.trim(selectCut.apply(core.entries().logged()))))
+        core.decide(0, (operation, draft) -> {
+                    Cut cut = selectCut.apply(core.entries().logged());
+                    core.replayLogQuota()
+                            .holds()
+                            .refusalOfTrim("trim the replay log", draft.state(), cut::throughMsgId)
+                            .ifPresentOrElse(operation::settle, () -> {
+                                trimmed.set(draft.trim(cut));
+                                draft.include(operation, Outcomes.DONE);
+                            });
+                    return true;
+                })
                 .await()
                 .orThrow();
         return trimmed.get();

@@ -6,6 +6,7 @@ import io.reprise.broker.model.definition.DefinitionNames;
 import io.reprise.broker.model.definition.PlannedAction;
 import io.reprise.broker.model.definition.PlannedChange;
 import io.reprise.broker.model.definition.VpnDefinition;
+import io.reprise.broker.model.spi.BrokenPoints;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -32,6 +33,13 @@ final class ImportConsequences {
                 .toList();
         if (!isNew && !changed.isEmpty()) {
             losses.addAll(vpns.atOwner(vpn.name()).losses(vpn, changed));
+        }
+        List<PlannedChange> deletions = changes.stream()
+                .filter(change -> change.action() == PlannedAction.DELETE)
+                .toList();
+        if (!deletions.isEmpty()) {
+            BrokenPoints.describe(vpns.atOwner(vpn.name()).brokenPoints(deletions))
+                    .ifPresent(broken -> warnings.add("VPN '" + vpn.name() + "': " + broken + "."));
         }
         warnings.addAll(ImportWarnings.of(vpn, changes));
     }

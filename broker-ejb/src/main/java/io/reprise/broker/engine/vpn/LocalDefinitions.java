@@ -6,8 +6,14 @@ import io.reprise.broker.engine.change.VpnExport;
 import io.reprise.broker.engine.change.VpnImport;
 import io.reprise.broker.engine.change.VpnImportPlan;
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.repair.DamagedVpn;
+import io.reprise.broker.engine.replay.point.PointCoverage;
+import io.reprise.broker.engine.replay.point.RestorePointCatalog;
+import io.reprise.broker.engine.replay.point.StoredPoint;
 import io.reprise.broker.model.definition.DataLoss;
+import io.reprise.broker.model.definition.DefinitionNames;
 import io.reprise.broker.model.definition.DefinitionProblem;
 import io.reprise.broker.model.definition.ImportOptions;
 import io.reprise.broker.model.definition.PlannedChange;
@@ -15,6 +21,7 @@ import io.reprise.broker.model.definition.VpnDefinition;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +53,22 @@ record LocalDefinitions(VpnSupervisor supervisor) implements VpnDefinitions {
     @Override
     public List<DataLoss> losses(VpnDefinition wanted, List<PlannedChange> changes) {
         return SettingLosses.of(supervisor.epoch(), wanted, changes);
+    }
+
+    @Override
+    public List<String> brokenPoints(List<PlannedChange> deletions) {
+        VpnEpoch epoch = supervisor.epoch();
+        Set<List<String>> deleted = deletions.stream()
+                .map(each -> List.of(each.collection(), each.name()))
+                .collect(Collectors.toSet());
+        boolean deletesLog =
+                deletions.stream().anyMatch(each -> each.collection().equals(DefinitionNames.REPLAY_LOGS));
+        PointCoverage coverage = epoch.state(RestorePointCatalog.class).coverage();
+        List<EndpointConfig> endpoints = epoch.core().directory().all().stream()
+                .filter(each ->
+                        deletesLog || deleted.contains(List.of(DefinitionNames.collection(each.kind()), each.name())))
+                .toList();
+        return coverage.coveredForAny(endpoints).stream().map(StoredPoint::name).toList();
     }
 
     @Override

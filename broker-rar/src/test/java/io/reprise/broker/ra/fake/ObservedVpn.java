@@ -1,6 +1,5 @@
 package io.reprise.broker.ra.fake;
 
-import java.time.Instant;
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
@@ -20,6 +19,7 @@ import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.spi.VpnSpi;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.topic.TopicName;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

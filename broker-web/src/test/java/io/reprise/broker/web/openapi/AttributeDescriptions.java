@@ -38,7 +38,9 @@ final class AttributeDescriptions {
                     WEB.resolve("management/endpoint/ConditionFields.java"),
                     WEB.resolve("management/endpoint/EndpointReplayStatistics.java")),
             "MonitorMsgVpnReplayStatus",
-            List.of(MODEL.resolve("management/EndpointStatistics.java"), WEB.resolve("management/endpoint/EndpointReplayStatistics.java")),
+            List.of(
+                    MODEL.resolve("management/EndpointStatistics.java"),
+                    WEB.resolve("management/endpoint/EndpointReplayStatistics.java")),
             "MonitorMsgVpnRestDeliveryPoint",
             List.of(MODEL.resolve("management/PushStatistics.java")),
             "MonitorMsgVpnRestDeliveryPointRestConsumer",

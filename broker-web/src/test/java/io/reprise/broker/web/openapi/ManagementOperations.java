@@ -233,7 +233,9 @@ final class ManagementOperations {
                         .list("MonitorMsgVpn{Endpoint}"),
                 Description.of("MonitorEndpoints.read", "A {endpoint}'s statistics and replay state.")
                         .object("MonitorMsgVpn{Endpoint}"),
-                Description.of("MonitorEndpoints.replayStatus", "A {endpoint}'s replay state. A client needs the permission to read it.")
+                Description.of(
+                                "MonitorEndpoints.replayStatus",
+                                "A {endpoint}'s replay state. A client needs the permission to read it.")
                         .object("MonitorMsgVpnReplayStatus"),
                 Description.of("Messages.list", "Lists the messages on a {endpoint} by id.")
                         .with(List.of(Parameters.query(
@@ -313,9 +315,18 @@ final class ManagementOperations {
                                 "Lists the logged messages. Payloads require the admin or browse role. A "
                                         + "filtered list has no count.")
                         .with(List.of(
-                                Parameters.query("receivedFrom", Parameters.text(), "Searches the messages received at or after this time."),
-                                Parameters.query("receivedTo", Parameters.text(), "Searches the messages received until this time."),
-                                Parameters.query("topic", Parameters.text(), "Searches the messages whose topic matches this filter."),
+                                Parameters.query(
+                                        "receivedFrom",
+                                        Parameters.text(),
+                                        "Searches the messages received at or after this time."),
+                                Parameters.query(
+                                        "receivedTo",
+                                        Parameters.text(),
+                                        "Searches the messages received until this time."),
+                                Parameters.query(
+                                        "topic",
+                                        Parameters.text(),
+                                        "Searches the messages whose topic matches this filter."),
                                 Parameters.query(
                                         "order", Parameters.oneOf("asc", "asc", "desc"), "Sort order by message id."),
                                 Parameters.query(

@@ -48,7 +48,8 @@ abstract class SchemaV27Checks extends SchemaV24Checks {
     void missesTheBackupFileThatThePointNames() {
         Recoveries recoveries = replay.recoveries(caller());
         long id = recoveries
-                .begin(new RecoveryRequest("identified", EndpointNames.ofQueues("identified"), RecoveryOptions.KEEP_SENDS))
+                .begin(new RecoveryRequest(
+                        "identified", EndpointNames.ofQueues("identified"), RecoveryOptions.KEEP_SENDS))
                 .id();
         await().until(() -> recoveries.get(id).state() == RecoveryState.STOPPED);
 

@@ -131,8 +131,8 @@ public final class RecoverCommand implements Callable<Integer> {
     }
 
     private Recovery recoveryOf(List<Endpoint> endpoints) {
-        Map<String, Object> options = new HashMap<>(
-                Map.of("parallel", parallel, "acceptGap", acceptGap, "ratePerSecond", rate));
+        Map<String, Object> options =
+                new HashMap<>(Map.of("parallel", parallel, "acceptGap", acceptGap, "ratePerSecond", rate));
         if (dropSends != null) {
             options.put("dropSends", dropSends);
         }

@@ -137,9 +137,13 @@ public final class PointCoverage implements BackgroundTask {
     }
 
     /** Returns the covered points that were taken for an endpoint, oldest first. */
-    public synchronized List<StoredPoint> coveredFor(EndpointConfig endpoint) {
+    public List<StoredPoint> coveredFor(EndpointConfig endpoint) {
+        return coveredForAny(List.of(endpoint));
+    }
+
+    public synchronized List<StoredPoint> coveredForAny(List<EndpointConfig> chosen) {
         return refresh().stream()
-                .filter(point -> point.isFor(endpoint) && isCovered(point))
+                .filter(point -> chosen.stream().anyMatch(point::isFor) && isCovered(point))
                 .toList();
     }
 

@@ -30,9 +30,13 @@ public final class RecoveryHolds implements BackgroundTask {
 
     /** Called whenever a recovery is loaded or stored. A failed one keeps its hold, because it can be repeated. */
     synchronized void update(StoredRecovery recovery) {
-        if (recovery.state().hasEnded() || recovery.state() == RecoveryState.REDOING) {
+        if (recovery.state().hasEnded()) {
             positions.remove(recovery.label());
             core.replayLogQuota().holds().release(recovery.label());
+        } else if (recovery.state() == RecoveryState.REDOING) {
+            // The cursors of its replays take over.
+            positions.remove(recovery.label());
+            core.replayLogQuota().holds().hold(recovery.label(), LogHolds.NOTHING);
         } else if (positions.putIfAbsent(recovery.label(), OptionalLong.empty()) == null) {
             core.replayLogQuota().holds().hold(recovery.label(), LogHolds.WHOLE_LOG);
         }

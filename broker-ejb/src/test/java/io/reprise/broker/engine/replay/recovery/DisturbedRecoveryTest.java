@@ -56,8 +56,18 @@ class DisturbedRecoveryTest extends RecoveryFixture {
         RecoveryRequest request =
                 new RecoveryRequest("p", EndpointNames.ofQueues("q"), new RecoveryOptions(false, false, true, 0));
         long id = recoveries().begin(request).id();
-        broker.broker().definitions().importDocument(DefinitionTexts.ofDefault(""), DefinitionTexts.PRUNE_MESSAGES);
-        enableTheLog();
+        assertThat(broker.broker()
+                        .definitions()
+                        .importDocument(DefinitionTexts.ofDefault(""), DefinitionTexts.PRUNE_MESSAGES)
+                        .problems())
+                .singleElement()
+                .asString()
+                .contains("Cannot delete replay log 'log' during recovery 1");
+        String onlyTheLog =
+                ",'replayLogs':[{'replayLogName':'log','ingressEnabled':true,'egressEnabled':true,'maxSpoolUsage':1000}]";
+        broker.broker()
+                .definitions()
+                .importDocument(DefinitionTexts.ofDefault(onlyTheLog), DefinitionTexts.PRUNE_MESSAGES);
         importQueue("'egressEnabled':true");
         String reason = await(id, RecoveryState.FAILED).reason();
 

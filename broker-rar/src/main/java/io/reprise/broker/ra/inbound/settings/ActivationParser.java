@@ -238,7 +238,8 @@ public final class ActivationParser {
         if (from.isEmpty() && id.isPresent()) {
             rawProperties.addConflict(REPLAY_ID, REPLAY_FROM, "no replay is requested");
         }
-        return from.flatMap(text -> location.flatMap(found -> id.map(name -> new ReplayOptions(text, found, name, false))));
+        return from.flatMap(
+                text -> location.flatMap(found -> id.map(name -> new ReplayOptions(text, found, name, false))));
     }
 
     private static ReplayLocation location(String text) {

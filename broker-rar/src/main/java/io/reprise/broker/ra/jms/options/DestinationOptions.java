@@ -26,7 +26,8 @@ import org.apache.qpid.jms.JmsDestination;
  */
 public record DestinationOptions(String name, Optional<ReplayOptions> replay, Optional<LiveSubscriptionSpec> live) {
     private static final String REPLAY_OPTIONS = ReplayOptions.FROM + " with " + ReplayOptions.ID;
-    private static final String ALLOWED = REPLAY_OPTIONS + " and " + ReplayOptions.ACCEPT_GAP + "; " + String.join(", ", LiveOptions.NAMES);
+    private static final String ALLOWED =
+            REPLAY_OPTIONS + " and " + ReplayOptions.ACCEPT_GAP + "; " + String.join(", ", LiveOptions.NAMES);
 
     /** Throws INVALID_PARAMETER, naming the option that is unknown, repeated, malformed or missing. */
     public static DestinationOptions of(JmsDestination destination) {
@@ -87,8 +88,7 @@ public record DestinationOptions(String name, Optional<ReplayOptions> replay, Op
         for (String option : options.split("&", -1)) {
             int equals = option.indexOf('=');
             String name = equals < 0 ? option : option.substring(0, equals);
-            boolean known = ReplayOptions.NAMES.contains(name)
-                    || LiveOptions.NAMES.contains(name);
+            boolean known = ReplayOptions.NAMES.contains(name) || LiveOptions.NAMES.contains(name);
             if (!known) {
                 throw invalidOption(address, "unknown option '" + name + "'", ALLOWED);
             }

@@ -1,7 +1,5 @@
 package io.reprise.broker.ra.jms.options;
 
-import org.jspecify.annotations.Nullable;
-import java.util.List;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ReplayLogAdministration;
@@ -17,7 +15,9 @@ import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.vpn.Caller;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The replay that a consumer requests when it binds; see docs/replay.md. The {@code id} (1–200 characters) makes it run
@@ -39,7 +39,8 @@ public record ReplayOptions(String text, ReplayLocation from, String id, boolean
     /** Parses the options. Throws INVALID_PARAMETER, naming the malformed one. */
     public static ReplayOptions of(String from, String id, @Nullable String acceptGap) {
         if (acceptGap != null && !acceptGap.matches("(?i)true|false")) {
-            throw BrokerException.refused(ErrorCode.INVALID_PARAMETER, ACCEPT_GAP, "'" + acceptGap + "'", "true or false");
+            throw BrokerException.refused(
+                    ErrorCode.INVALID_PARAMETER, ACCEPT_GAP, "'" + acceptGap + "'", "true or false");
         }
         if (!isValidId(id)) {
             throw BrokerException.refused(ErrorCode.INVALID_PARAMETER, ID, "'" + id + "'", ID_ALLOWED);

@@ -1,9 +1,5 @@
 package io.reprise.broker.web.management.endpoint;
 
-import java.util.LinkedHashMap;
-import io.reprise.broker.web.security.Callers;
-import io.reprise.broker.web.security.RequestRoles;
-import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.management.EndpointStatistics;
 import io.reprise.broker.model.management.EndpointView;
@@ -12,8 +8,11 @@ import io.reprise.broker.model.management.VpnEndpoints;
 import io.reprise.broker.model.management.VpnTraffic;
 import io.reprise.broker.model.replay.ReplayStatus;
 import io.reprise.broker.model.spi.ReadStart;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.StatisticsAttributes;
+import io.reprise.broker.web.security.Callers;
+import io.reprise.broker.web.security.RequestRoles;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.CollectionCounts;
 import io.reprise.broker.web.semp.Columns;
@@ -23,12 +22,13 @@ import io.reprise.broker.web.semp.Row;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.BeanParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,7 +41,8 @@ public final class MonitorEndpoints extends EngineResource {
     private static final int MAX_READS = 5;
     private static final String BIND_COUNT = "bindCount";
 
-    public static final Columns REPLAY_COLUMNS = Columns.none().andComponentsOf(EndpointReplayStatistics.class).and(BIND_COUNT, Long.class);
+    public static final Columns REPLAY_COLUMNS =
+            Columns.none().andComponentsOf(EndpointReplayStatistics.class).and(BIND_COUNT, Long.class);
 
     @GET
     @Path(COLLECTION)
@@ -78,9 +79,11 @@ public final class MonitorEndpoints extends EngineResource {
                 ? call.managementCaller()
                 : Caller.client(call.vpn(), Callers.of(request, call.vpn()));
         Map<String, Object> attributes = new LinkedHashMap<>();
-        StatisticsAttributes.addTo(attributes, EndpointReplayStatistics.of(replay.status(caller, call.kind(), call.name())));
+        StatisticsAttributes.addTo(
+                attributes, EndpointReplayStatistics.of(replay.status(caller, call.kind(), call.name())));
         VpnEndpoints vpn = routing.endpoints(call.managementCaller());
-        attributes.put(BIND_COUNT, (long) vpn.endpointStatistics(call.kind(), call.name()).bindCount());
+        attributes.put(BIND_COUNT, (long)
+                vpn.endpointStatistics(call.kind(), call.name()).bindCount());
         return query.respond(new Row(call.name(), attributes, Map.of())).build();
     }
 

@@ -104,10 +104,13 @@ public record SearchQuery(String selector, boolean isSearch, SearchTime time) {
         public Batch readAfter(String afterName, int limit) {
             long fromMsgId = afterName.isEmpty() ? start.getAsLong() : MessageListing.parseMsgId(afterName);
             Found found = engine.apply(new MessageSearch(selector, fromMsgId, limit, time.remaining()));
-            if (found.warnings().containsAll(warnings) && !found.progress().nearMiss().isEmpty()) {
+            if (found.warnings().containsAll(warnings)
+                    && !found.progress().nearMiss().isEmpty()) {
                 warnings.add(found.progress().nearMiss());
             }
-            found.warnings().stream().filter(warning -> !warnings.contains(warning)).forEach(warnings::add);
+            found.warnings().stream()
+                    .filter(warning -> !warnings.contains(warning))
+                    .forEach(warnings::add);
             time.expireIf(found.progress().timedOut());
             return new Batch(
                     found.rows(),

@@ -2,26 +2,23 @@ package io.reprise.broker.web.management.replay;
 
 import static io.reprise.broker.web.management.replay.LogParameters.TOPIC;
 
-import io.reprise.broker.model.replay.LogSelection;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.json.MessageLineWriter;
 import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.replay.LogSelection;
 import io.reprise.broker.model.replay.LoggedMessage;
 import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.model.replay.ReplayStart;
-import io.reprise.broker.model.replay.ReplayTime;
 import io.reprise.broker.model.topic.TopicFilter;
-import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.request.QueryParameters;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -66,12 +63,13 @@ record LogExport(ReplayLog log, ReplayStart start, LogSelection selection) {
         return new LogExport(
                 log,
                 start,
-                new LogSelection(log.beforeStart(start),
-                Math.min(
-                        newest,
-                        through.or(() -> to.map(time -> log.beforeTime(time.plusMillis(1))))
-                                .orElse(newest)),
-                filters));
+                new LogSelection(
+                        log.beforeStart(start),
+                        Math.min(
+                                newest,
+                                through.or(() -> to.map(time -> log.beforeTime(time.plusMillis(1))))
+                                        .orElse(newest)),
+                        filters));
     }
 
     /** Throws if trimming overtakes the export and would leave a gap. Within the head start, it moves a start that accepts a gap. */

@@ -1,8 +1,8 @@
 package io.reprise.broker.web.management.replay;
 
-import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.model.replay.ReplayTime;
 import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.request.QueryParameters;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -17,13 +17,15 @@ final class LogParameters {
 
     static Optional<Instant> time(QueryParameters query, String name, InstantSource clock, Problems problems) {
         return Optional.ofNullable(query.get(name))
-                .flatMap(text -> problems.parse(() -> ReplayTime.parse("parameter " + name, text).resolve(clock)));
+                .flatMap(text -> problems.parse(
+                        () -> ReplayTime.parse("parameter " + name, text).resolve(clock)));
     }
 
     /** An end in Unix seconds includes that whole second. */
     static Optional<Instant> endTime(QueryParameters query, String name, InstantSource clock, Problems problems) {
         String text = query.get(name);
-        boolean isWholeSecond = text != null && ReplayTime.UNIX_SECONDS.matcher(text).matches();
+        boolean isWholeSecond =
+                text != null && ReplayTime.UNIX_SECONDS.matcher(text).matches();
         return time(query, name, clock, problems).map(time -> time.plusMillis(isWholeSecond ? 999 : 0));
     }
 

@@ -1,10 +1,10 @@
 package io.reprise.broker.web.management.replay;
 
-import io.reprise.broker.model.replay.ReplayLogStatus;
-import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.model.replay.LogSelection;
 import io.reprise.broker.model.replay.ReplayLog;
+import io.reprise.broker.model.replay.ReplayLogStatus;
 import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.request.QueryParameters;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -5,7 +5,6 @@ import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.LoggedMatches;
 import io.reprise.broker.model.replay.LoggedMessage;
 import io.reprise.broker.model.replay.ReplayLog;
-import io.reprise.broker.model.replay.ReplayTime;
 import io.reprise.broker.web.management.message.MessageListing;
 import io.reprise.broker.web.management.message.SearchQuery;
 import io.reprise.broker.web.request.JsonFields;
@@ -23,15 +22,23 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The messages of the replay log. A row's name is its message id, so trimming does not shift the pages. */
-record LoggedMessageListing(ReplayLog log, LoggedMessageRows rows, SortOrder order, LogSearchRange range, SearchQuery search)
+record LoggedMessageListing(
+        ReplayLog log, LoggedMessageRows rows, SortOrder order, LogSearchRange range, SearchQuery search)
         implements Listing {
     private static final String ORDER = "order";
     private static final String FROM_TIME = "fromTime";
     private static final String FROM_MSG = "fromMsg";
 
     /** The query parameters that are accepted in addition to those of every list. */
-    static final Set<String> PARAMETERS =
-            Set.of(ORDER, FROM_TIME, FROM_MSG, LogSearchRange.FROM, LogSearchRange.TO, LogParameters.TOPIC, SearchQuery.SELECTOR, SearchTime.PARAMETER);
+    static final Set<String> PARAMETERS = Set.of(
+            ORDER,
+            FROM_TIME,
+            FROM_MSG,
+            LogSearchRange.FROM,
+            LogSearchRange.TO,
+            LogParameters.TOPIC,
+            SearchQuery.SELECTOR,
+            SearchTime.PARAMETER);
 
     /**
      * The direction of the listing, and the start of its first page.
@@ -105,7 +112,8 @@ record LoggedMessageListing(ReplayLog log, LoggedMessageRows rows, SortOrder ord
 
     @Override
     public Listing selecting(String selector) {
-        SearchQuery query = range.isWholeLog() ? search.and(selector) : search.and(selector).narrowed();
+        SearchQuery query =
+                range.isWholeLog() ? search.and(selector) : search.and(selector).narrowed();
         return query.applyTo(rows.call(), this, this::start, request -> {
             LoggedMatches matches = log.searchIn(range.resolve(log), request, order.descending());
             return new SearchQuery.Found(

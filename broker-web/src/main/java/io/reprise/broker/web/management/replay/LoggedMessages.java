@@ -50,7 +50,12 @@ public final class LoggedMessages extends EngineResource {
         return ListQuery.respond(call.semp(), LoggedMessageListing.PARAMETERS, (parameters, problems) -> {
             LoggedMessageListing.SortOrder order = LoggedMessageListing.SortOrder.read(
                     parameters, broker().administration(call.vpn()).vpn().origin(), clock, problems);
-            return new LoggedMessageListing(rows.log(), rows, order, LogSearchRange.read(parameters, clock, problems), SearchQuery.read(parameters, problems));
+            return new LoggedMessageListing(
+                    rows.log(),
+                    rows,
+                    order,
+                    LogSearchRange.read(parameters, clock, problems),
+                    SearchQuery.read(parameters, problems));
         });
     }
 

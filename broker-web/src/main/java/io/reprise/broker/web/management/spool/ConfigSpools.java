@@ -133,8 +133,9 @@ public final class ConfigSpools extends EngineResource {
         return OptimisticRetry.run(() -> {
             long version = call.requireStored(spool).version();
             call.preconditions().require(version);
+            List<String> warnings = spool.deletionWarnings();
             spool.delete(version);
-            return SempResponses.done(call.semp());
+            return SempResponses.done(call.semp(), Map.of(), warnings);
         });
     }
 

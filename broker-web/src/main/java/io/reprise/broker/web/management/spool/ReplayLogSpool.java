@@ -4,6 +4,9 @@ import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.management.ReplayLogName;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.ReplayLogView;
+import io.reprise.broker.model.replay.RestorePoint;
+import io.reprise.broker.model.replay.RestorePoints;
+import io.reprise.broker.model.spi.BrokenPoints;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.web.management.RowListing;
 import io.reprise.broker.web.management.replay.ReplayLogCall;
@@ -16,7 +19,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The configuration of the replay log. A VPN has at most one. */
-record ReplayLogSpool(ReplayLogCall call, ReplayLogAdministration vpn) implements Spool<ReplayLogSettings> {
+record ReplayLogSpool(ReplayLogCall call, ReplayLogAdministration vpn, RestorePoints points)
+        implements Spool<ReplayLogSettings> {
     @Override
     public Listing list() {
         return new RowListing(
@@ -56,6 +60,16 @@ record ReplayLogSpool(ReplayLogCall call, ReplayLogAdministration vpn) implement
     public Stored<ReplayLogSettings> change(ReplayLogSettings settings, long version) {
         find().ifPresent(before -> ReservedChanges.check(before.settings(), settings));
         return stored(vpn.changeReplayLog(call.name(), settings, version));
+    }
+
+    @Override
+    public List<String> deletionWarnings() {
+        List<String> covered = points.list().stream()
+                .filter(RestorePoint::covered)
+                .map(RestorePoint::name)
+                .toList();
+        return BrokenPoints.describe(covered).map(broken -> broken + ".").stream()
+                .toList();
     }
 
     @Override

@@ -33,6 +33,11 @@ interface Spool<S> {
 
     Stored<S> change(S settings, long version);
 
+    /** Returns what its deletion would break. */
+    default List<String> deletionWarnings() {
+        return List.of();
+    }
+
     void delete(long version);
 
     void addFilter(TopicFilter filter);

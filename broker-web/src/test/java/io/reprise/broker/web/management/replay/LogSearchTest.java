@@ -1,28 +1,17 @@
 package io.reprise.broker.web.management.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.reprise.broker.web.TestResponse;
-import java.util.ArrayList;
-import io.reprise.broker.model.erasure.ErasureCriteria;
-import io.reprise.broker.model.erasure.ErasureState;
-import io.reprise.broker.model.erasure.Erasures;
-import io.reprise.broker.model.json.StrictJson;
 import io.reprise.broker.model.management.ReplayLogSettings;
-import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.Message;
-import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.model.topic.TopicName;
-import io.reprise.broker.model.vpn.Broker;
-import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.web.HttpServer;
+import io.reprise.broker.web.TestResponse;
 import jakarta.json.JsonObject;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -38,10 +27,15 @@ class LogSearchTest {
 
     @BeforeEach
     void fillTheLog() {
-        server.vpn().createReplayLog("all", ReplayLogSettings.DEFAULTS.with(Map.of("ingressEnabled", true, "maxSpoolUsage", 1)));
+        server.vpn()
+                .createReplayLog(
+                        "all", ReplayLogSettings.DEFAULTS.with(Map.of("ingressEnabled", true, "maxSpoolUsage", 1)));
         for (int scan = 0; scan < 3; scan++) {
             for (String parcel : List.of("x", "y")) {
-                server.engine().publish(Message.to(TopicName.of("p/" + parcel + "/" + scan)).property("scan", scan).build());
+                server.engine()
+                        .publish(Message.to(TopicName.of("p/" + parcel + "/" + scan))
+                                .property("scan", scan)
+                                .build());
             }
             server.engine().advance(Duration.ofSeconds(10));
         }
@@ -72,12 +66,19 @@ class LogSearchTest {
     void saysWhenThePeriodBeginsBeforeTheLog() {
         server.vpn().replayLog().trimBefore(server.engine().id(3));
 
-        assertThat(server.as("monitor").get(MSGS + "receivedFrom=-PT30S").text()).contains("reaches back only to");
-        assertThat(server.as("monitor").get(MSGS + "receivedFrom=-PT29S").text()).contains("p/x/1").doesNotContain("reaches back");
+        assertThat(server.as("monitor").get(MSGS + "receivedFrom=-PT30S").text())
+                .contains("reaches back only to");
+        assertThat(server.as("monitor").get(MSGS + "receivedFrom=-PT29S").text())
+                .contains("p/x/1")
+                .doesNotContain("reaches back");
     }
 
     @ParameterizedTest
-    @CsvSource({"receivedFrom=soon, receivedFrom", "receivedFrom=-PT1S&receivedTo=-PT2S, before receivedFrom", "topic=, filter"})
+    @CsvSource({
+        "receivedFrom=soon, receivedFrom",
+        "receivedFrom=-PT1S&receivedTo=-PT2S, before receivedFrom",
+        "topic=, filter"
+    })
     void refusesInvalidCriteria(String query, String cause) {
         assertThat(server.as("admin").get(MSGS + query).sempDescription()).contains(cause);
     }

@@ -404,8 +404,13 @@ class ReplayActionsTest {
     @ParameterizedTest
     @CsvSource({"consume, 200", "no-access, 403"})
     void aClientMayFollowTheReplayThatItMayStart(String permission, int status) {
-        server.as("admin").json("PUT", "SEMP/v2/config/msgVpns/default/queues/mine", "{'accessType':'exclusive','permission':'" + permission + "'}");
-        assertThat(putAction("client", "queues/mine/startReplay", "{}").status()).isEqualTo(status);
+        server.as("admin")
+                .json(
+                        "PUT",
+                        "SEMP/v2/config/msgVpns/default/queues/mine",
+                        "{'accessType':'exclusive','permission':'" + permission + "'}");
+        assertThat(putAction("client", "queues/mine/startReplay", "{}").status())
+                .isEqualTo(status);
 
         TestResponse answer = server.as("client").get("SEMP/v2/monitor/msgVpns/default/queues/mine/replayStatus");
 

@@ -6,6 +6,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestResponse;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -57,6 +58,22 @@ class RestorePointsOverHttpTest {
     }
 
     @Test
+    void aPruneAndADeletionNameThePointsThatTheyBreak() {
+        call("POST", POINTS, "{'restorePointName':'p','queueNames':['q']}");
+        String prune = "SEMP/v2/config/msgVpns/default/definitions?dryRun=true&prune=true&onConflict=keep";
+
+        for (String kept : List.of("'queues':[{'queueName':'q'}]", "'replayLogs':[{'replayLogName':'all'}]")) {
+            assertThat(call("PUT", prune, "{'definitionsVersion':2,'msgVpns':[{'msgVpnName':'default'," + kept + "}]}")
+                            .text())
+                    .contains("This breaks restore point 'p'");
+        }
+        assertThat(server.as("admin")
+                        .delete("SEMP/v2/config/msgVpns/default/replayLogs/all")
+                        .text())
+                .contains("This breaks restore point 'p'");
+    }
+
+    @Test
     void aRecoveryLeavesOutTheNamedQueues() {
         server.engine().createEndpoint(EndpointKind.QUEUE, "lookups", "l");
         call("POST", POINTS, "{'restorePointName':'p','queueNames':['q','lookups']}");
@@ -73,7 +90,7 @@ class RestorePointsOverHttpTest {
         assertThat(call("POST", RECOVERIES, "{'restorePoint':'p'}").sempDescription())
                 .contains("must name");
 
-        call("POST", RECOVERIES, "{'restorePoint':'p','queueNames':['q'],'dropSends':true,'batchSize':9}");
+        call("POST", RECOVERIES, "{'restorePoint':'p','queueNames':['q'],'batchSize':9}");
         assertThat(call("PUT", RECOVERIES + "/1/skip", "{'msgId':7}").sempDescription())
                 .contains("waits at no message");
         assertThat(call("PUT", RECOVERIES + "/one/redo", "{}").sempDescription())
