@@ -56,11 +56,21 @@ public record DefinitionCommands(Session session) {
     }
 
     @Command(description = "Show what applying a file would change.")
-    void plan(@Mixin Import options) {
+    void plan(
+            @Mixin Import options,
+            @Option(
+                            names = "--detailed-exitcode",
+                            description = "Exit with 8 if applying the file would change anything.")
+                    boolean detailedExitCode) {
         JsonObject plan =
                 send(options.query() + "&dryRun=true", session.terminal().read(options.file), "");
         print(plan);
         requireNoProblems(plan);
+        if (detailedExitCode
+                && Stream.of("createCount", "changeCount", "deleteCount")
+                        .anyMatch(count -> Fields.number(plan, count) > 0)) {
+            throw ExitCode.DRIFT.failure("The broker's configuration differs from the file.");
+        }
     }
 
     @Command(description = "Apply a file. Changing or deleting an existing object needs confirmation.")

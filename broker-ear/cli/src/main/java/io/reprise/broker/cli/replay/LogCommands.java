@@ -9,6 +9,7 @@ import io.reprise.broker.cli.definition.Losses;
 import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.cli.terminal.Table;
+import io.reprise.broker.model.spi.management.ProductionVpn;
 import jakarta.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +27,12 @@ public record LogCommands(Session session) {
 
     @Command(description = "Create the replay log. It records messages from now on.")
     void create(
-            @Parameters(arity = "0..1", paramLabel = "NAME", defaultValue = "default") String name,
+            @Parameters(
+                            arity = "0..1",
+                            paramLabel = "NAME",
+                            defaultValue = ProductionVpn.REPLAY_LOG_NAME,
+                            description = "Default: ${DEFAULT-VALUE}.")
+                    String name,
             @Option(
                             names = "--quota",
                             paramLabel = "SIZE",

@@ -11,7 +11,8 @@ public enum ExitCode {
     UNAVAILABLE(4, "The broker is unreachable, not ready or full"),
     NOT_FOUND(5, "The object does not exist"),
     UNKNOWN(6, "The request may or may not have taken effect"),
-    UNSAFE(7, "migrate check found something that will not carry over");
+    UNSAFE(7, "migrate check found something that will not carry over"),
+    DRIFT(8, "definitions plan --detailed-exitcode found changes");
 
     private final int value;
     private final String description;
