@@ -1,10 +1,9 @@
 package io.reprise.broker.engine.state;
 
-/** An immutable summary of the replay log after one commit; the values of its messages are 0 if it is empty. Times are those of storing, in epoch milliseconds. */
 import io.reprise.broker.engine.state.index.LogTotals;
 import io.reprise.broker.engine.state.index.LoggedIndex;
 
-/** An immutable summary of the replay log after one commit; all 0 if it is empty. Times are those of storing, in epoch milliseconds. */
+/** An immutable summary of the replay log after one commit; the values of its messages are 0 if it is empty. Times are those of storing, in epoch milliseconds. */
 public record ReplayLogSummary(
         long usageBytes,
         long messages,
