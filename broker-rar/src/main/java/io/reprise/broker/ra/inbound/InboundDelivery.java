@@ -12,7 +12,7 @@ import io.reprise.broker.ra.inbound.binding.EndpointBinding;
 import io.reprise.broker.ra.inbound.destination.ApplicationNaming;
 import io.reprise.broker.ra.inbound.destination.DestinationResolver;
 import io.reprise.broker.ra.inbound.destination.ResolvedDestination;
-import io.reprise.broker.ra.inbound.session.PresenterFactory;
+import io.reprise.broker.ra.inbound.session.RunnerFactory;
 import io.reprise.broker.ra.inbound.settings.ActivationSettings;
 import io.reprise.broker.ra.inbound.settings.ArtemisSettings;
 import io.reprise.broker.ra.shared.SharedDataSource;
@@ -186,7 +186,7 @@ public final class InboundDelivery {
             ApplicationNaming applicationNaming)
             throws ResourceException {
         try {
-            PresenterFactory presenters = new PresenterFactory(
+            RunnerFactory runners = new RunnerFactory(
                     factory,
                     settings,
                     environment,
@@ -196,7 +196,7 @@ public final class InboundDelivery {
                             endpoint.destination().vpnName(),
                             name,
                             environment));
-            return new EndpointActivation(name, presenters, endpoint, settings, environment);
+            return new EndpointActivation(name, runners, endpoint, settings, environment);
         } catch (NoSuchMethodException e) {
             throw new ResourceAdapterInternalException("the bean does not implement jakarta.jms.MessageListener", e);
         }

@@ -209,6 +209,10 @@ public final class Branch {
         return participants().stream().anyMatch(participant -> participant.defer(this, completion));
     }
 
+    void beginSoleCommit() {
+        participants().forEach(participant -> participant.beginSoleCommit(this));
+    }
+
     /** See {@link BranchParticipant#takeOverCommit}. */
     boolean offerCommit() {
         return participants().stream().anyMatch(participant -> participant.takeOverCommit(this));

@@ -50,7 +50,11 @@ record BranchCompleter(VpnAccess access, boolean waitsInOutage) {
             return;
         }
         beginFirstPhase(branch, UNPREPARED);
-        if (branch.unit().isEmpty() || branch.offerCommit()) {
+        boolean hasWork = !branch.unit().isEmpty();
+        if (hasWork) {
+            branch.beginSoleCommit();
+        }
+        if (!hasWork || branch.offerCommit()) {
             branch.settle(BranchState.COMMITTED);
             return;
         }

@@ -18,8 +18,11 @@ public interface BranchParticipant {
     /** Fails the branch's deliveries, because it was rolled back before a prepare or its outcome is unknown. */
     void failDeliveries(Branch branch);
 
+    /** Called before the commit of a branch that is its transaction's only resource with work. */
+    default void beginSoleCommit(Branch branch) {}
+
     /**
-     * Called before the commit of a branch that is its transaction's only resource with work.
+     * Called after {@link #beginSoleCommit}.
      *
      * @return whether the participant stores the work, so that the transaction manager's call returns at once
      */

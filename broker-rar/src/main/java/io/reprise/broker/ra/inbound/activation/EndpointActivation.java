@@ -27,7 +27,7 @@ import io.reprise.broker.ra.inbound.session.BoundBean;
 import io.reprise.broker.ra.inbound.session.ContainerLogFilter;
 import io.reprise.broker.ra.inbound.session.FlowContext;
 import io.reprise.broker.ra.inbound.session.FlowDelivery;
-import io.reprise.broker.ra.inbound.session.PresenterFactory;
+import io.reprise.broker.ra.inbound.session.RunnerFactory;
 import io.reprise.broker.ra.inbound.settings.ActivationSettings;
 import io.reprise.broker.ra.inbound.settlement.FlowCommits;
 import io.reprise.broker.ra.inbound.settlement.InterruptedCommits;
@@ -51,7 +51,7 @@ public final class EndpointActivation implements Activation, ManagedActivation, 
     private static final Logger LOG = SafeLogger.of(EndpointActivation.class);
 
     private final String name;
-    private final PresenterFactory presenters;
+    private final RunnerFactory runners;
     private final ActivationSettings settings;
     private final EndpointBinding endpoint;
     private final AdapterEnvironment environment;
@@ -66,12 +66,12 @@ public final class EndpointActivation implements Activation, ManagedActivation, 
     /** The name must be unique among the adapter's activations. */
     public EndpointActivation(
             String name,
-            PresenterFactory presenters,
+            RunnerFactory runners,
             EndpointBinding endpoint,
             ActivationSettings settings,
             AdapterEnvironment environment) {
         this.name = name;
-        this.presenters = presenters;
+        this.runners = runners;
         this.settings = settings;
         this.endpoint = endpoint;
         this.environment = environment;
@@ -79,7 +79,7 @@ public final class EndpointActivation implements Activation, ManagedActivation, 
         this.reports = new ActivationReports(name, endpoint, environment.clock());
         this.lifecycle = new ActivationLifecycle(name, endpoint, settings.setup(), reports, environment, this::bind);
         this.binder = new ActivationBinder(
-                lifecycle, reports, endpoint, presenters.sharedDataSource(), environment.engine(), new BeanSessions());
+                lifecycle, reports, endpoint, runners.sharedDataSource(), environment.engine(), new BeanSessions());
         this.calls = new BeanCalls(
                 name,
                 environment.clock(),
@@ -95,7 +95,7 @@ public final class EndpointActivation implements Activation, ManagedActivation, 
             lifecycle.awaitBinding();
             lifecycle.unbind(String.valueOf(cause.getMessage()));
         }));
-        presenters.sharedDataSource().ifPresent(dataSource -> dataSource.start(lifecycle::unbind));
+        runners.sharedDataSource().ifPresent(dataSource -> dataSource.start(lifecycle::unbind));
         environment
                 .engine()
                 .whenAvailable(shared -> lifecycle.engineFound(() -> {
@@ -115,7 +115,7 @@ public final class EndpointActivation implements Activation, ManagedActivation, 
             LOG.log(Level.WARNING, name + " may still run in a recovery's batch after its stopTimeout");
         }
         ContainerLogFilter.SERVER.remove(calls);
-        presenters.sharedDataSource().ifPresent(SharedDataSource::stop);
+        runners.sharedDataSource().ifPresent(SharedDataSource::stop);
         endpoint.close();
         DeployedApplication.Bean description = profile().describe();
         reports.close(shared -> shared.deactivatedBeans().add(module(), description));
@@ -218,7 +218,7 @@ public final class EndpointActivation implements Activation, ManagedActivation, 
 
     /** Returns the server's name for the module that has the bean's class. */
     public String module() {
-        return presenters.module();
+        return runners.module();
     }
 
     public BeanProfile profile() {
@@ -226,15 +226,12 @@ public final class EndpointActivation implements Activation, ManagedActivation, 
                 name,
                 endpoint.destination(),
                 settings,
-                presenters.sharedDataSource().map(SharedDataSource::settings),
-                presenters
-                        .sharedDataSource()
-                        .map(SharedDataSource::resourceName)
-                        .orElse(""),
+                runners.sharedDataSource().map(SharedDataSource::settings),
+                runners.sharedDataSource().map(SharedDataSource::resourceName).orElse(""),
                 calls.usedResources(),
-                presenters.unknownToBean(settings.pause().namedExceptions()),
-                presenters.commitTimes().mostlyWaiting(),
-                presenters.isTransacted());
+                runners.unknownToBean(settings.pause().namedExceptions()),
+                runners.commitTimes().mostlyWaiting(),
+                runners.isTransacted());
     }
 
     /** Returns how the bean writes a durable subscription; empty unless it has that name, topic and selector. */
@@ -256,14 +253,14 @@ public final class EndpointActivation implements Activation, ManagedActivation, 
             FlowPause pause = new FlowPause(
                     flow,
                     settings.pausePolicy(name),
-                    new Outages(settings.pause().outageExceptions(), presenters.sharedDataSource()),
+                    new Outages(settings.pause().outageExceptions(), runners.sharedDataSource()),
                     settings.pause().rejectExceptions(),
                     counters,
                     EndpointActivation.this::unbindAfterFailures);
             return new BoundFlow(
                     new FlowDelivery(flow, settings.delivery().maxSession(), sessionThreads, lifecycle::sessionClosed),
                     pause,
-                    presenters.boundTo(flow, endpoint.deserialization(), calls, pause),
+                    runners.boundTo(flow, endpoint.deserialization(), calls, pause),
                     broker.coordination().isPresent());
         }
 
@@ -291,17 +288,17 @@ public final class EndpointActivation implements Activation, ManagedActivation, 
                     .start(
                             previous == null ? null : previous.delivery(),
                             vpn.vpn(),
-                            (receiver, seat) -> presenters.create(receiver, seat, context));
+                            (receiver, seat) -> runners.create(receiver, seat, context));
         }
 
         /** A last attempt waits for its commit [ADR 57], and with a limit of 1 every attempt is the last. */
         private int maxUnconfirmedMessages() {
-            return endpoint.allowsOneAttempt() ? 0 : settings.delivery().maxUnconfirmed(presenters.isTransacted());
+            return endpoint.allowsOneAttempt() ? 0 : settings.delivery().maxUnconfirmed(runners.isTransacted());
         }
 
         private List<BoundBean> partners(Activations all) {
             return all.ofType(EndpointActivation.class).stream()
-                    .filter(other -> presenters.canShareTransactionWith(other.presenters))
+                    .filter(other -> runners.canShareTransactionWith(other.runners))
                     .flatMap(other -> other.lifecycle.latest().map(BoundFlow::bean).stream())
                     .toList();
         }

@@ -9,7 +9,7 @@ import io.reprise.broker.model.spi.consumer.Outcome;
 import io.reprise.broker.model.spi.consumer.PausePolicy;
 import io.reprise.broker.model.spi.consumer.ProbingFlow;
 import io.reprise.broker.ra.inbound.outcome.DeliveryOutcome;
-import io.reprise.broker.ra.inbound.session.Presenter;
+import io.reprise.broker.ra.inbound.session.TransactionRunner;
 import io.reprise.broker.ra.inbound.settings.ExceptionNames;
 import io.reprise.broker.ra.jms.ExceptionChains;
 import java.time.Duration;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Lets the engine pause and probe one flow of a bean. The engine cannot do that for a live subscriber, which
  * unbinds for the interval instead. Thread-safe.
  */
-final class FlowPause implements Presenter.OutcomeListener {
+final class FlowPause implements TransactionRunner.OutcomeListener {
     private final @Nullable ProbingFlow flow;
     private final PausePolicy policy;
     private final Outages outages;

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How a bean gets its next message before a session's last one is on disk [ADR 57]. There are four ways of committing, one for each factory
- * method, and {@code PresenterFactory} chooses among them. A way lacks the parts that it does not need. A Dups-ok bean uses none, because its
+ * method, and {@code RunnerFactory} chooses among them. A way lacks the parts that it does not need. A Dups-ok bean uses none, because its
  * settlement has batches of its own. Used by the session's thread.
  *
  * @param background stores a finished delivery while the session goes on

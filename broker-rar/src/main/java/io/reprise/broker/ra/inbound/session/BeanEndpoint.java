@@ -147,7 +147,7 @@ final class BeanEndpoint {
             close();
             return DeliveryAttempt.refused(refusal);
         }
-        DeliveryAttempt attempt = explainRollback(present((MessageListener) target, first, messages));
+        DeliveryAttempt attempt = explainRollback(callBean((MessageListener) target, first, messages));
         if (attempt.failure() != null) {
             voteRollback.run();
             transactions.markRollbackOnly();
@@ -190,7 +190,7 @@ final class BeanEndpoint {
      * Catches any Throwable, because an undeploying container throws without marking the transaction for rollback, and
      * would then commit it [WILDFLY.md 2].
      */
-    private DeliveryAttempt present(MessageListener listener, Message first, Messages messages) {
+    private DeliveryAttempt callBean(MessageListener listener, Message first, Messages messages) {
         Message message;
         try {
             message = messages.presentFirst() ? first : null;

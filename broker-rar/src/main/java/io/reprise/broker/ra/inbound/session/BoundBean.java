@@ -11,7 +11,7 @@ public record BoundBean(
         MessageEndpointFactory factory,
         DeserializationPolicy deserialization,
         BeanCalls calls,
-        Presenter.OutcomeListener outcomes) {
+        TransactionRunner.OutcomeListener outcomes) {
 
     /** Returns why the bean keeps failing to take its messages, or an empty text. */
     public String problem() {

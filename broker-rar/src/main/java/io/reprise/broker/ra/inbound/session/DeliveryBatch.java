@@ -28,7 +28,7 @@ final class DeliveryBatch implements BeanEndpoint.Messages, AutoCloseable {
 
     private static final Logger LOG = SafeLogger.of(DeliveryBatch.class);
 
-    private final Presenter session;
+    private final TransactionRunner session;
     private final @Nullable RedoBatch redo;
     private final List<BoundBean> partners;
     private final List<Member> members = new ArrayList<>();
@@ -39,7 +39,7 @@ final class DeliveryBatch implements BeanEndpoint.Messages, AutoCloseable {
 
     private record Member(BoundBean bean, Delivery delivery) {}
 
-    DeliveryBatch(Presenter session, Delivery first) {
+    DeliveryBatch(TransactionRunner session, Delivery first) {
         this.session = session;
         this.redo = session.settlement().resource() == null
                 ? null

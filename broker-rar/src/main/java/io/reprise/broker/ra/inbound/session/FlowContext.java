@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 /**
  * What the sessions of one flow share.
  *
- * @param partners see {@link Presenter#partners}
+ * @param partners see {@link TransactionRunner#partners}
  */
 public record FlowContext(
         VpnAccess vpn,

@@ -47,14 +47,9 @@ public final class FlowDelivery {
     public void start(
             @Nullable FlowDelivery previous,
             DeliverySettler vpn,
-            BiFunction<CreditReceiver, SessionTurns.Seat, Presenter> presenterFactory) {
+            BiFunction<CreditReceiver, SessionTurns.Seat, TransactionRunner> runnerFactory) {
         sessionFactory = seat -> new SessionDelivery(
-                vpn,
-                flow,
-                receiver -> presenterFactory.apply(receiver, seat),
-                executor,
-                seat,
-                () -> sessionClosed(seat));
+                vpn, flow, receiver -> runnerFactory.apply(receiver, seat), executor, seat, () -> sessionClosed(seat));
         List<SessionDelivery> first = new ArrayList<>();
         for (int i = 0; i < turns.turns(); i++) {
             first.add(open(turns.seat()));

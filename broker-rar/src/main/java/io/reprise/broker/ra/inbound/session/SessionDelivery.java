@@ -34,7 +34,7 @@ final class SessionDelivery implements ConsumerHandler {
     private static final Duration ERROR_DELAY = Duration.ofSeconds(1);
 
     private final CreditReceiver receiver;
-    private final Presenter presenter;
+    private final TransactionRunner runner;
     private final AdapterExecutor executor;
     private final SessionTurns.Seat seat;
     private final RunAhead runAhead;
@@ -51,7 +51,7 @@ final class SessionDelivery implements ConsumerHandler {
     SessionDelivery(
             DeliverySettler vpn,
             ConsumerFlow flow,
-            Function<CreditReceiver, Presenter> presenterFactory,
+            Function<CreditReceiver, TransactionRunner> runnerFactory,
             AdapterExecutor executor,
             SessionTurns.Seat seat,
             Runnable onClosed) {
@@ -60,9 +60,9 @@ final class SessionDelivery implements ConsumerHandler {
         this.onClosed = onClosed;
         this.receiver = CreditReceiver.of(
                 vpn, flow, flow.openSession(), this::execute, this, WaitPolicy.lingering(this::linger));
-        this.presenter = presenterFactory.apply(receiver);
-        this.runAhead = presenter.settlement().runAhead();
-        this.backoff = new Backoff(presenter.bean().outcomes().namesOutages());
+        this.runner = runnerFactory.apply(receiver);
+        this.runAhead = runner.settlement().runAhead();
+        this.backoff = new Backoff(runner.bean().outcomes().namesOutages());
     }
 
     void start() {
@@ -97,7 +97,7 @@ final class SessionDelivery implements ConsumerHandler {
         executor.beforeApplicationCode();
         Duration pause = ERROR_DELAY;
         try {
-            pause = backoff.delayAfter(presenter.present(delivery), delivery.msgId());
+            pause = backoff.delayAfter(runner.run(delivery), delivery.msgId());
         } catch (RuntimeException e) {
             onError(e);
         } finally {
@@ -113,7 +113,7 @@ final class SessionDelivery implements ConsumerHandler {
         if (pause.isZero() && (System.nanoTime() - sliceEndNanos <= 0 || executor.waitingTasks() == 0)) {
             request();
         } else {
-            presenter.idle();
+            runner.idle();
             requestAfter(pause);
         }
     }
@@ -121,7 +121,7 @@ final class SessionDelivery implements ConsumerHandler {
     @Override
     public void onIdle() {
         seat.setIdle(true);
-        presenter.idle();
+        runner.idle();
     }
 
     private Duration linger() {
@@ -144,17 +144,17 @@ final class SessionDelivery implements ConsumerHandler {
             return;
         }
         try {
-            if (presenter.awaitsCommit()) {
+            if (runner.awaitsCommit()) {
                 requestAfter(CommitWait.POLL_INTERVAL);
                 return;
             }
-            Duration untilAllowed = presenter.limit().rate().untilNextDelivery();
+            Duration untilAllowed = runner.limit().rate().untilNextDelivery();
             if (!untilAllowed.isZero()) {
-                presenter.idle();
+                runner.idle();
                 requestAfter(untilAllowed);
                 return;
             }
-            presenter.open();
+            runner.open();
             receiver.requestOne();
         } catch (UnavailableException e) {
             requestAfter(backoff.delayAfter(DeliveryOutcome.REFUSED));
@@ -212,7 +212,7 @@ final class SessionDelivery implements ConsumerHandler {
 
     private void close() {
         try {
-            presenter.close();
+            runner.close();
             receiver.close();
         } catch (RuntimeException e) {
             LOG.log(Level.ERROR, "a delivery session was not closed cleanly", e);

@@ -1,5 +1,5 @@
 /**
- * Takes a flow's messages and calls the bean. {@code SessionDelivery} asks for a message, {@code Presenter} runs its transaction, and {@code
+ * Takes a flow's messages and calls the bean. {@code SessionDelivery} asks for a message, {@code TransactionRunner} runs its transaction, and {@code
  * BeanEndpoint} calls the container. A session runs on one delivery thread at a time, and holds none while it has no message.
  */
 @NullMarked

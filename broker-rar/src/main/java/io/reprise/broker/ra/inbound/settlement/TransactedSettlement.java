@@ -186,24 +186,32 @@ public final class TransactedSettlement implements Settlement, BranchParticipant
         return ended.size() > 1 ? failBatch(ended, uncounted) : releaseOrFail(ended.get(0), attempt, uncounted);
     }
 
-    /** A transaction that has also received messages from a consumer of its own commits as usual. */
+    /** Lets another session call the bean during the commit, unless this one still needs its turn. */
+    @Override
+    public void beginSoleCommit(Branch own) {
+        WorkUnit work = own.unit();
+        TurnHandover handover = runAhead.handover();
+        if (hasReceivedMore(work)) {
+            runAhead.timer().start(CommitTimes.Kind.SENDS);
+        } else if (handover != null && handover.needsTurn()) {
+            runAhead.timer().start(CommitTimes.Kind.CALLS_APPLICATION);
+        } else {
+            runAhead.timer().start(CommitTimes.Kind.of(work));
+            if (handover != null) {
+                handover.giveUpTurn(work);
+            }
+        }
+    }
+
     @Override
     public boolean takeOverCommit(Branch own) {
         WorkUnit work = own.unit();
-        if (work.acknowledgements().size() != deliveries.size()) {
-            runAhead.timer().start(CommitTimes.Kind.SENDS);
-            return false;
-        }
-        TurnHandover handover = runAhead.handover();
-        if (handover != null && handover.needsTurn()) {
-            runAhead.timer().start(CommitTimes.Kind.CALLS_APPLICATION);
-            return false;
-        }
-        runAhead.timer().start(CommitTimes.Kind.of(work));
-        if (handover != null) {
-            handover.giveUpTurn(work);
-        }
-        return runAhead.background().takeOver(work);
+        return !hasReceivedMore(work) && runAhead.background().takeOver(work);
+    }
+
+    /** A transaction that has also received messages from a consumer of its own commits as usual. */
+    private boolean hasReceivedMore(WorkUnit work) {
+        return work.acknowledgements().size() != deliveries.size();
     }
 
     @Override

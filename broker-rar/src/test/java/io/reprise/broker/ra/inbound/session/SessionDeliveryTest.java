@@ -517,11 +517,11 @@ class SessionDeliveryTest {
         flow = broker.spi()
                 .redelivery()
                 .bindFlow(Caller.management("default"), new BindRequest(EndpointKind.QUEUE, "q", "test"));
-        Function<CreditReceiver, Presenter> presenterFactory = receiver -> {
+        Function<CreditReceiver, TransactionRunner> runnerFactory = receiver -> {
             Settlement settling = settlement.apply(receiver);
             BeanEndpoint endpoint =
                     new BeanEndpoint(container, TestTransactions.server(), transactionTimeout, settling.resource());
-            return new Presenter(
+            return new TransactionRunner(
                     receiver,
                     endpoint,
                     settling,
@@ -537,7 +537,7 @@ class SessionDeliveryTest {
         SessionDelivery sessionDelivery = new SessionDelivery(
                 vpn.spi(),
                 flow,
-                presenterFactory,
+                runnerFactory,
                 executor,
                 new SessionTurns(1, executor, () -> {}).seat(),
                 () -> ended.add("ended"));

@@ -20,18 +20,18 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Converts one session's deliveries, passes them to the bean and settles them. Not thread-safe.
+ * Runs one session's transactions: it converts the deliveries, passes them to the {@link BeanEndpoint} and settles them. Not thread-safe.
  *
  * @param partners lists the beans that can share a transaction with this one in a recovery, including itself
  */
-public record Presenter(
+public record TransactionRunner(
         CreditReceiver receiver,
         BeanEndpoint endpoint,
         Settlement settlement,
         BatchLimit limit,
         BoundBean bean,
         Supplier<List<BoundBean>> partners) {
-    private static final Logger LOG = SafeLogger.of(Presenter.class);
+    private static final Logger LOG = SafeLogger.of(TransactionRunner.class);
 
     /** Receives the outcome of each delivery, on the delivery thread. */
     public interface OutcomeListener {
@@ -59,7 +59,7 @@ public record Presenter(
     }
 
     /** Runs one transaction, which begins with this delivery. */
-    DeliveryOutcome present(Delivery delivery) {
+    DeliveryOutcome run(Delivery delivery) {
         if (holdsBack(delivery)) {
             return DeliveryOutcome.REFUSED;
         }

@@ -30,8 +30,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the {@link Presenter} for each session of one bean. Thread-safe. */
-public final class PresenterFactory {
+/** Creates the {@link TransactionRunner} for each session of one bean. Thread-safe. */
+public final class RunnerFactory {
     private final MessageEndpointFactory factory;
     private final boolean transacted;
     private final boolean live;
@@ -45,7 +45,7 @@ public final class PresenterFactory {
      * @param dataSources creates the shared datasource
      * @throws NoSuchMethodException if the bean is not a {@code MessageListener}
      */
-    public PresenterFactory(
+    public RunnerFactory(
             MessageEndpointFactory factory,
             ActivationSettings settings,
             AdapterEnvironment environment,
@@ -124,7 +124,7 @@ public final class PresenterFactory {
     }
 
     /** Whether one transaction can call both beans. Another module can have its own persistence unit for the same tables, and only a bean's own sessions keep its rate. */
-    public boolean canShareTransactionWith(PresenterFactory other) {
+    public boolean canShareTransactionWith(RunnerFactory other) {
         return transacted
                 && other.transacted
                 && (other == this || other.settings.maxRatePerSecond() <= 0)
@@ -138,15 +138,15 @@ public final class PresenterFactory {
             ConsumerFlow flow,
             DeserializationPolicy deserialization,
             BeanCalls calls,
-            Presenter.OutcomeListener outcomes) {
+            TransactionRunner.OutcomeListener outcomes) {
         return new BoundBean(flow, factory, deserialization, calls, outcomes);
     }
 
-    public Presenter create(CreditReceiver receiver, SessionTurns.Seat seat, FlowContext flow) {
+    public TransactionRunner create(CreditReceiver receiver, SessionTurns.Seat seat, FlowContext flow) {
         Settlement settlement = settlement(receiver, seat, flow);
         BeanEndpoint endpoint = new BeanEndpoint(
                 factory, environment.transactions(), settings.transactionTimeout(), settlement.resource());
-        return new Presenter(
+        return new TransactionRunner(
                 receiver,
                 endpoint,
                 settlement,
