@@ -140,7 +140,7 @@ test("a replay counts what it would discard, and can keep the backlog and select
   for (const id of ["a", "c"]) await publishOrder("ledger/eu", id);
   await ui.signIn(ON_CALL, "queues/ledger/replay");
   await ui.field("Only messages that match").fill("JMSCorrelationID = 'b'");
-  await expect(ui.field("Waiting messages")).toHaveValue("keep");
+  await expect(ui.field("Waiting messages")).toHaveValue("merge");
   await ui.field("Waiting messages").selectOption("replace");
   await ui.button("Preview replay").click();
   await expect(ui.stat("Never delivered")).toHaveText("2");

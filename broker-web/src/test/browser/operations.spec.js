@@ -42,6 +42,7 @@ test("an operator finds a stuck queue, sees why it failed, retries and replays t
   await ui.confirm("Start replay");
   await ui.sees(`${total} replayed · ${total} consumed`);
   await ui.sees("Complete");
+  await ui.sees("Caught up");
   await ui.inspect("replay-complete");
 });
 
@@ -61,6 +62,7 @@ test("a replay warns about messages that are not logged, and can be cancelled", 
   await expect(page).toHaveURL(new RegExp(`from=${oldestSpooledTime}&to=\\d+`));
   expect(Date.parse(`${await ui.field("From").inputValue()}+05:30`) / 1000).toBe(oldestSpooledTime);
   await ui.field("Name").fill("late");
+  await ui.field("Waiting messages").selectOption("replace");
   await ui.button("Preview replay").click();
   await ui.sees("1 message not in the log would be lost for good");
   await ui.inspect("replay-preview");

@@ -18,6 +18,7 @@ export function ReplayProgress({ kind, endpoint }) {
     replayedAckedMsgCount: settled,
     replayDeadLetteredMsgCount: dead,
     replayDiscardedMsgCount: discarded,
+    replayDiscardedWaitingMsgCount: discardedWaiting,
     replayRemainingMsgCount: remaining,
   } = endpoint;
   const running = isReplaying(endpoint);
@@ -38,6 +39,7 @@ export function ReplayProgress({ kind, endpoint }) {
       : `${number(settled - dead - discarded)} consumed`,
     dead > 0 && `${number(dead)} dead-lettered`,
     discarded > 0 && `${number(discarded)} discarded`,
+    discardedWaiting > 0 && `${number(discardedWaiting)} of the earlier backlog discarded`,
     endpoint.replaySkippedMsgCount > 0 && `${number(endpoint.replaySkippedMsgCount)} skipped as erased or damaged`,
     running && remaining > 0 && `${number(remaining)} left to scan`,
     running &&
@@ -50,6 +52,7 @@ export function ReplayProgress({ kind, endpoint }) {
       title: `Replay to ${name}`,
       actions: [
         stateBadge(endpoint),
+        caughtUpBadge(endpoint),
         dead > 0 && linkButton("Show dead letters", link([kind.collection, name, "dead"])),
         running && can("operate") && button("Cancel replay", cancel, { class: "danger" }),
       ],
@@ -78,6 +81,12 @@ function stateBadge({
   if (replayState === "failed") return badge(reason === "REPLAY_CANCELLED" ? "neutral" : "bad", words(reason));
   if (!egressEnabled) return badge("warning", "Delivery is disabled");
   return bindCount > 0 ? badge("info", "Running") : badge("warning", "Waiting for a consumer");
+}
+
+/** @param {Row} endpoint */
+function caughtUpBadge({ replayState, replayCaughtUp, replayUnconsumedMsgCount: missed }) {
+  if (!replayCaughtUp) return replayState === "complete" && badge("info", "Catching up");
+  return missed > 0 ? badge("warning", `Caught up, ${number(missed)} not consumed`) : badge("good", "Caught up");
 }
 
 /** @param {string} vpn its path */

@@ -15,6 +15,9 @@ import { Timeline } from "./timeline.js";
 
 const PRESET_SECONDS = { "Last 15 minutes": 900, "Last hour": 3600, "Last 24 hours": 86_400, "Whole log": undefined };
 
+/** @type {Record<string, boolean | undefined>} */
+const KEEP_BACKLOG = { merge: undefined, keep: true, replace: false };
+
 /** @param {string} [text] */
 const seconds = (text = "") => (/^\d{1,11}$/.test(text) ? Number(text) : undefined);
 
@@ -58,7 +61,7 @@ export function StartReplay({ log, target }) {
       ...(byConsumption ? consumed : published),
       ratePerSecond: Number(rate),
       selector: selector.trim() || undefined,
-      keepBacklog: byConsumption || backlog === "keep",
+      keepBacklog: byConsumption || KEEP_BACKLOG[backlog],
     };
     return preview(target ?? { collection, name }, request);
   }
@@ -121,27 +124,22 @@ function TimeField({ label, help, initial, onEdit }) {
   });
 }
 
-/**
- * As in the API, a selector keeps the backlog unless the user chooses otherwise.
- * @param {{alwaysKeeps: boolean}} props
- */
+/** @param {{alwaysKeeps: boolean}} props */
 function Scope({ alwaysKeeps }) {
-  const [hasSelector, setHasSelector] = useState(false);
-  const [chosen, setChosen] = useState("");
+  const [chosen, setChosen] = useState("merge");
   return [
     h(Field, {
       label: "Only messages that match",
       name: "selector",
       placeholder: "customer = 42",
       help: "A message selector. Empty replays all.",
-      onInput: (/** @type {Event} */ event) => setHasSelector(valueOf(event).trim() !== ""),
     }),
     h(Field, {
       label: "Waiting messages",
       name: "backlog",
-      options: { replace: "Replace them", keep: "Keep them" },
+      options: { merge: "Deliver them in order", keep: "Deliver them afterwards", replace: "Discard them" },
       disabled: alwaysKeeps,
-      value: alwaysKeeps ? "keep" : chosen || (hasSelector ? "keep" : "replace"),
+      value: alwaysKeeps ? "keep" : chosen,
       onChange: (/** @type {Event} */ event) => setChosen(valueOf(event)),
     }),
   ];
@@ -185,6 +183,7 @@ async function preview({ collection, name }, request) {
   const path = inVpn(collection, name);
   const progress = link([collection, name, "replay"], route.value.query);
   const counts = await act(path, "startReplay", { ...request, dryRun: true });
+  const discards = request.keepBacklog === false;
   const lost = counts.discardedMsgCount;
   const removes = lost > 0 || counts.replacedMsgCount > 0;
   const { consumedAfter, consumedBefore } = request;
@@ -195,7 +194,7 @@ async function preview({ collection, name }, request) {
         ? { "Missing from the log": number(counts.missingMsgCount) }
         : { "In the range": number(counts.loggedMsgCount) }),
       "To be replayed": number(counts.matchingMsgCount),
-      ...(request.keepBacklog ? { Kept: number(counts.keptMsgCount) } : { "Never delivered": number(lost) }),
+      ...(discards ? { "Never delivered": number(lost) } : { Kept: number(counts.keptMsgCount) }),
       ...(counts.replacedMsgCount > 0 && { "Removed with the earlier replay": number(counts.replacedMsgCount) }),
     }),
     notice(
@@ -223,7 +222,8 @@ async function preview({ collection, name }, request) {
     lost > 0 && h(Field, { type: "checkbox", required: true, label: `Discard ${plural(lost, "message")}` }),
   ];
   async function run() {
-    await act(path, "startReplay", { ...request, acceptGap: counts.hasGap });
+    const discardThroughMsgId = discards ? counts.discardThroughMsgId : undefined;
+    await act(path, "startReplay", { ...request, discardThroughMsgId, acceptGap: counts.hasGap });
     location.assign(progress);
     return `Started a replay to ${name}.`;
   }

@@ -3,6 +3,7 @@ package io.reprise.broker.engine.commit;
 import io.reprise.broker.engine.state.EndpointState;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
@@ -27,10 +28,10 @@ public record BacklogScan(VpnCore core, long endpointId) {
     }
 
     /** Returns the ids of the originals of those messages that a replay has set aside. */
-    public Roaring64Bitmap setAsideRoots() {
+    public Roaring64Bitmap setAsideRoots(LongPredicate chosen) {
         Roaring64Bitmap roots = new Roaring64Bitmap();
         scan((endpoint, from, through) -> endpoint.forEachAlias(from, through, (msgId, root) -> {
-            if (endpoint.setAsideIn(msgId) != 0) {
+            if (endpoint.isSetAside(endpoint.generationOf(msgId)) && chosen.test(msgId)) {
                 roots.addLong(root);
             }
         }));

@@ -401,24 +401,34 @@ public final class Draft {
         return endpoint != null && endpoint.isSetAside(ref.generation(), ref.msgId()) && !isRemoved(ref);
     }
 
+    /** Returns how many messages this draft removes from a backlog. */
+    public long removedFrom(long endpointId, int generation) {
+        return removals.count(endpointId, generation);
+    }
+
     public boolean isRemoved(AckRef ref) {
         return removals.contains(ref);
     }
 
     /**
      * Removes a message from its endpoint. Removing a replayed copy also removes the original that the replay set
-     * aside. The exception is a copy replaced by a newer value: the newest value is then determined when the old
-     * backlog is restored.
+     * aside. The exception is a copy replaced by a newer value, unless the replay merges: the newest value is then determined
+     * when the old backlog is restored.
      */
     public void remove(AckRef ref, Removal reason) {
         EndpointState endpoint = state.endpoint(ref.endpointId());
         removals.add(ref, reason);
-        if (endpoint != null && endpoint.isSetAside(ref.generation(), ref.msgId())) {
+        if (endpoint != null && endpoint.isSetAside(ref.generation())) {
             return;
         }
         boolean isCopy =
                 endpoint != null && ref.generation() == endpoint.replay().generation();
-        int original = endpoint == null || !isCopy || reason == Removal.REPLACED ? 0 : endpoint.setAsideIn(ref.msgId());
+        int original = endpoint == null
+                        || !isCopy
+                        || (reason == Removal.REPLACED
+                                && !endpoint.replay().scope().merges())
+                ? 0
+                : endpoint.setAsideIn(ref.msgId());
         AckRef setAside = new AckRef(ref.endpointId(), original, ref.msgId(), ref.sizeBytes());
         if (original != 0 && !isRemoved(setAside)) {
             removals.add(setAside, reason);

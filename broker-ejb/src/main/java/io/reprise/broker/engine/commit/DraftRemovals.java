@@ -48,6 +48,14 @@ final class DraftRemovals {
         return removed.contains(ref);
     }
 
+    long count(long endpointId, int generation) {
+        return byReason.entrySet().stream()
+                .filter(each -> each.getKey().endpointId() == endpointId
+                        && each.getKey().generation() == generation)
+                .mapToLong(each -> each.getValue().count)
+                .sum();
+    }
+
     void add(AckRef ref, Removal reason) {
         removed.add(ref);
         byReason.computeIfAbsent(new Key(ref.endpointId(), ref.generation(), reason), unused -> new Ids())

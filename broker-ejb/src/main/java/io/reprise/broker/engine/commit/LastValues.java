@@ -3,6 +3,7 @@ package io.reprise.broker.engine.commit;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.EndpointDirectory;
 import io.reprise.broker.engine.log.AckRef;
+import io.reprise.broker.engine.log.Effect.Removal;
 import io.reprise.broker.engine.log.Effect.Replaceable;
 import io.reprise.broker.engine.log.KeyDigest;
 import io.reprise.broker.engine.log.MessageKeys;
@@ -68,6 +69,26 @@ public final class LastValues {
         List<AckRef> values = published(state);
         values.sort(Comparator.comparingLong(AckRef::msgId));
         return values.subList(0, Math.max(0, values.size() - 1));
+    }
+
+    /**
+     * Compares the value that waited when a merging replay started with the newest that the replay now adds, and removes it if it is older.
+     *
+     * @param newestMsgId 0 if the replay adds none
+     * @return whether the waiting value is newer, and is live once the replay has passed {@code cursorMsgId}
+     */
+    public static boolean mergeWaiting(EndpointState state, long newestMsgId, long cursorMsgId, Draft draft) {
+        long msgId = state.replay().scope().merges() ? state.firstSetAsideMsgId() : 0;
+        if (msgId == 0) {
+            return false;
+        }
+        int generation = state.publishedGenerationOf(msgId);
+        long root = state.rootOf(generation, msgId);
+        long publishedMsgId = root == 0 ? msgId : root;
+        if (publishedMsgId < newestMsgId) {
+            draft.remove(new AckRef(state.id(), generation, msgId, (int) state.setAsideBytes()), Removal.REPLACED);
+        }
+        return publishedMsgId > newestMsgId && !state.isCopy(msgId) && msgId <= cursorMsgId;
     }
 
     private static List<AckRef> published(EndpointState state) {

@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.deliver;
 
 import io.reprise.broker.engine.collection.IdRanges;
+import io.reprise.broker.engine.deliver.state.BacklogGenerations;
 import io.reprise.broker.engine.deliver.state.InDoubtAcks;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.state.EndpointState;
@@ -44,6 +45,12 @@ final class BacklogLoader {
         lastMsgId = state.lastMsgId();
     }
 
+    /** Starts on the set-aside messages after this id, as far as a replay has merged them. */
+    void beginMerged(EndpointState state, Collection<Integer> generations, long afterMsgId) {
+        generations.forEach(generation -> nextMsgIds.putIfAbsent(generation, afterMsgId + 1));
+        lastMsgId = state.lastMsgId();
+    }
+
     void clear() {
         nextMsgIds.clear();
     }
@@ -79,9 +86,14 @@ final class BacklogLoader {
     private void loadRange(EndpointState state, StoredKeys keys, InDoubtAcks inDoubt, long ids) {
         int generation = nextMsgIds.firstKey();
         long from = nextMsgIds.pollFirstEntry().getValue();
-        long through = Math.min(lastMsgId, from + ids - 1);
-        keys.forEachGrouped(
-                state.id(), generation, from, through, monitor.messages().groups()::add);
+        BacklogGenerations backlogs = monitor.backlogs();
+        long last = Math.min(lastMsgId, backlogs.lastLiveMsgId(generation));
+        long through = Math.min(last, from + ids - 1);
+        keys.forEachGrouped(state.id(), generation, from, through, (msgId, group) -> {
+            if (!backlogs.hides(generation, msgId)) {
+                monitor.messages().groups().add(msgId, group);
+            }
+        });
         Roaring64NavigableMap withState = new Roaring64NavigableMap();
         inDoubt.all().forEach(ack -> withState.addLong(ack.msgId()));
         state.forEachNoteIn(generation, from, through, (msgId, note) -> {
@@ -95,6 +107,9 @@ final class BacklogLoader {
         IdRanges free = new IdRanges(monitor.messages()::loadFree);
         long next = state.forEachIn(generation, from, through, (lane, msgId) -> {
             sliceWork++;
+            if (backlogs.hides(generation, msgId)) {
+                return;
+            }
             if (allFree || !withState.contains(msgId)) {
                 free.visit(lane, msgId);
             } else {
@@ -102,7 +117,7 @@ final class BacklogLoader {
             }
         });
         free.flush();
-        if (next <= lastMsgId) {
+        if (next <= last) {
             nextMsgIds.put(generation, next);
         }
     }

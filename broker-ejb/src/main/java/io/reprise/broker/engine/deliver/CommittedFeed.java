@@ -12,6 +12,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 
 /**
  * Applies committed changes to an endpoint's dispatch state. The VPN's commit thread calls it after each commit.
@@ -29,7 +30,7 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
     void load(EndpointState state, StoredKeys keys, InDoubtAcks inDoubtAcks, long lastMsgId) {
         synchronized (monitor) {
             monitor.horizon().load(state, lastMsgId);
-            monitor.backlogs(state);
+            monitor.backlogs(BacklogGenerations.of(state));
             beginLoading(state);
             monitor.loader().loadAll(state, keys, inDoubtAcks);
         }
@@ -206,7 +207,7 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
             monitor.voided().add(monitor.messages().claims().handedOut());
             monitor.messages().claims().voidAll();
             monitor.resetMessages();
-            monitor.backlogs(state);
+            monitor.backlogs(BacklogGenerations.of(state));
             beginLoading(state);
             monitor.loader().loadSlice(state, keys, inDoubtAcks);
             monitor.voided().restore(state, monitor.messages().counts()::raise);
@@ -218,30 +219,62 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
     }
 
     /**
-     * Adds the copies that a replay has put on the endpoint.
+     * Adds the copies that a replay has put on the endpoint, and the waiting messages that it merges among them.
      *
      * @param isDelayed whether a copy is withheld until {@link #delayed} has set its delivery time
      */
-    void replayBatchAdded(ReplayFed fed, StoredKeys keys, LongPredicate isDelayed) {
+    void replayBatchAdded(
+            ReplayFed fed,
+            EndpointState state,
+            StoredKeys keys,
+            Supplier<InDoubtAcks> inDoubtAcks,
+            LongPredicate isDelayed) {
         long[] msgIds = fed.msgIds();
+        BacklogGenerations before = monitor.backlogs();
+        boolean merges = state.replay().scope().merges();
         monitor.changeAndWakeAll(() -> {
+            if (merges) {
+                monitor.backlogs(before.merging(fed, state));
+                loadMerged(before, state);
+            }
             for (int i = 0; i < msgIds.length; i++) {
                 monitor.redo().expect(msgIds[i]);
                 monitor.messages().groups().add(msgIds[i], keys.group(fed.endpointId(), fed.generation(), msgIds[i]));
                 monitor.messages()
                         .copied(fed.lanes()[i], msgIds[i], fed.expirationMillis()[i], isDelayed.test(msgIds[i]));
             }
+            if (merges && monitor.loader().isLoading()) {
+                monitor.loader().loadSlice(state, keys, inDoubtAcks.get());
+                monitor.voided().restore(state, monitor.messages().counts()::raise);
+            }
         });
+        if (merges) {
+            timer.schedule();
+        }
+    }
+
+    /** Offers the waiting messages that a merging replay has passed since it stood at {@code before}. */
+    private void loadMerged(BacklogGenerations before, EndpointState state) {
+        List<Integer> setAside = before.ranges().values().stream()
+                .filter(generation -> generation < before.replayGeneration())
+                .toList();
+        // The backlog's own generations are live once the replay has completed, which can happen in the same entry.
+        if (state.mergedMessages() > 0 || !state.replay().state().isRunning()) {
+            monitor.messages().free().dropIndex();
+            monitor.loader().beginMerged(state, setAside, before.mergedThroughMsgId());
+        }
     }
 
     /** Offers the messages published during a replay, and the backlog that it keeps, once its whole range is added. */
     void replayJoined(EndpointState state, StoredKeys keys, InDoubtAcks inDoubtAcks) {
         BacklogGenerations before = monitor.backlogs();
         monitor.changeAndWakeAll(() -> {
-            monitor.backlogs(state);
+            monitor.backlogs(BacklogGenerations.of(state));
             monitor.redo().joined(state);
             if (state.replay().scope().keepsBacklog()) {
                 monitor.messages().free().dropIndex();
+            } else if (state.replay().scope().merges()) {
+                loadMerged(before, state);
             }
             List<Integer> joined = state.liveRanges().values().stream()
                     .filter(generation -> !before.isLive(generation))
@@ -255,8 +288,8 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
 
     void replayCompleted(EndpointState state) {
         monitor.changeAndWakeAll(() -> {
-            monitor.backlogs(state);
-            if (!state.replay().scope().keepsBacklog()) {
+            monitor.backlogs(BacklogGenerations.of(state));
+            if (!state.replay().scope().keeps(Long.MAX_VALUE)) {
                 monitor.voided().clear();
             }
         });
@@ -270,7 +303,7 @@ record CommittedFeed(DispatchMonitor monitor, OfferTimer timer) {
 
     private void beginLoading(EndpointState state) {
         monitor.redo().reset(state);
-        List<Integer> generations = new ArrayList<>(state.liveRanges().values());
+        List<Integer> generations = new ArrayList<>(monitor.backlogs().ranges().values());
         if (state.replay().state().isRunning()) {
             generations.add(state.replay().generation());
         }

@@ -9,7 +9,6 @@ import io.reprise.broker.engine.deliver.state.RemovalRequest;
 import io.reprise.broker.engine.deliver.statistics.DispatchCounters;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.AckRef;
-import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.traffic.Traffic;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.work.Uninterruptibly;
@@ -156,8 +155,8 @@ final class DispatchMonitor {
     }
 
     /** Updates the mapping of message ids to backlogs from the endpoint's state. */
-    void backlogs(EndpointState state) {
-        backlogs = BacklogGenerations.of(state);
+    void backlogs(BacklogGenerations changed) {
+        backlogs = changed;
     }
 
     /** Clears the state of all messages, and restarts the selector scans. */

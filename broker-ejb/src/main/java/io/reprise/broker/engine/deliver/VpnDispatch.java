@@ -122,7 +122,7 @@ public final class VpnDispatch {
 
     /** Offers a message again if it is still withheld for a slot that was rolled back. Called by the committer thread. */
     public void leaseRolledBack(AckRef ack, VpnState vpn) {
-        EndpointDispatch dispatch = endpointIfCurrent(ack.endpointId(), ack.generation());
+        EndpointDispatch dispatch = endpointIfCurrent(ack.endpointId(), ack.generation(), ack.msgId());
         if (dispatch != null && !vpn.isInDoubt(ack)) {
             dispatch.feed().offerIfInDoubt(ack.msgId());
         }
@@ -375,10 +375,16 @@ public final class VpnDispatch {
             restart(started.endpointId(), state);
         } else if (effect instanceof ReplayFed fed) {
             EndpointDispatch dispatch = endpointIfCurrent(fed.endpointId(), fed.generation());
-            if (dispatch != null) {
+            EndpointState endpoint = state.endpoint(fed.endpointId());
+            if (dispatch != null && endpoint != null) {
                 dispatch.feed()
                         .replayBatchAdded(
-                                fed, state.keys(), msgId -> delays.contains(new InitialDelay(fed.endpointId(), msgId)));
+                                fed,
+                                endpoint,
+                                state.keys(),
+                                () -> inDoubtAcks(fed.endpointId(), state),
+                                msgId -> delays.contains(new InitialDelay(fed.endpointId(), msgId)));
+                queueIfLoading(dispatch);
                 context.replays().wake(fed.endpointId());
             }
         } else if (effect instanceof ReplayJoined joined) {
@@ -451,18 +457,19 @@ public final class VpnDispatch {
         if (effect instanceof Removed removed) {
             removed(removed);
         } else if (effect instanceof AttemptsCounted counted) {
-            EndpointDispatch dispatch = endpointIfCurrent(counted.endpointId(), counted.generation());
+            EndpointDispatch dispatch = endpointIfCurrent(counted.endpointId(), counted.generation(), counted.msgId());
             if (dispatch != null) {
                 dispatch.feed().attemptsStored(counted.msgId(), counted.attempts(), counted.delayedUntilMillis());
                 dispatch.wakeReplay();
             }
         } else if (effect instanceof Presented presented) {
-            EndpointDispatch dispatch = endpointIfCurrent(presented.endpointId(), presented.generation());
+            EndpointDispatch dispatch =
+                    endpointIfCurrent(presented.endpointId(), presented.generation(), presented.msgId());
             if (dispatch != null && presented.attempt() == 0) {
                 dispatch.feed().markWithdrawn(presented.msgId());
             }
         } else if (effect instanceof Delayed delayed) {
-            EndpointDispatch dispatch = endpointIfCurrent(delayed.endpointId(), delayed.generation());
+            EndpointDispatch dispatch = endpointIfCurrent(delayed.endpointId(), delayed.generation(), delayed.msgId());
             if (dispatch != null) {
                 dispatch.feed().delayed(delayed.msgId(), delayed.untilMillis());
             }
@@ -499,10 +506,11 @@ public final class VpnDispatch {
         if (dispatch == null) {
             return;
         }
-        if (removed.reason() == Effect.Removal.REPLACED && removed.msgIds().length > 1) {
-            dispatch.feed().replaced(removed.msgIds());
+        long[] msgIds = dispatch.backlogs().withoutHidden(removed.generation(), removed.msgIds());
+        if (removed.reason() == Effect.Removal.REPLACED && msgIds.length > 1) {
+            dispatch.feed().replaced(msgIds);
         } else {
-            for (long msgId : removed.msgIds()) {
+            for (long msgId : msgIds) {
                 if (removed.reason() == Effect.Removal.ACKNOWLEDGED) {
                     dispatch.traffic().raise(Statistic.HIGHEST_ACKED_MSG_ID, msgId);
                 } else if (removed.reason() == Effect.Removal.PURGED) {
@@ -515,6 +523,11 @@ public final class VpnDispatch {
                 && !dispatch.redo().isStocked()) {
             context.replays().wake(removed.endpointId());
         }
+    }
+
+    private @Nullable EndpointDispatch endpointIfCurrent(long endpointId, int generation, long msgId) {
+        EndpointDispatch dispatch = endpointIfCurrent(endpointId, generation);
+        return dispatch == null || dispatch.backlogs().hides(generation, msgId) ? null : dispatch;
     }
 
     private @Nullable EndpointDispatch endpointIfCurrent(long endpointId, int generation) {

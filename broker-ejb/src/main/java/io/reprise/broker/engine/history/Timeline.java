@@ -44,6 +44,7 @@ final class Timeline {
     private final Set<Copy> waiting = new LinkedHashSet<>();
     private final Set<Copy> setAside = new LinkedHashSet<>();
     private final Set<Copy> kept = new LinkedHashSet<>();
+    private final Set<Copy> merged = new LinkedHashSet<>();
     private final Set<Copy> replayed = new LinkedHashSet<>();
 
     private Headers headers = Headers.NONE;
@@ -206,6 +207,7 @@ final class Timeline {
         waiting.remove(copy);
         setAside.remove(copy);
         kept.remove(copy);
+        merged.remove(copy);
         replayed.remove(copy);
         MessageSlot moved = aliases.stream()
                 .filter(slot -> isDeadLetter(slot)
@@ -273,20 +275,33 @@ final class Timeline {
             add(Type.REPLAYED, copy, "");
         } else if (effect instanceof Effect.ReplayStarted started) {
             for (Copy copy : take(started.endpointId(), List.of(waiting))) {
-                (started.scope().keepsBacklog() ? kept : setAside).add(copy);
-                add(Type.SET_ASIDE, copy, "a replay started");
+                replayStarted(started, copy);
             }
         } else if (effect instanceof Effect.ReplayJoined joined) {
             take(joined.endpointId(), List.of(kept)).forEach(copy -> restored(copy, "the replay keeps the backlog"));
         } else if (effect instanceof Effect.ReplayEnded ended) {
             replayEnded(ended);
         } else if (effect instanceof Effect.EndpointDeleted deleted) {
-            take(deleted.endpointId(), List.of(waiting, setAside, kept, replayed))
+            take(deleted.endpointId(), List.of(waiting, setAside, kept, merged, replayed))
                     .forEach(copy -> add(Type.DISCARDED, copy, "the endpoint was deleted"));
         }
     }
 
+    /** A merged message never leaves its place, so its history has no event. */
+    private void replayStarted(Effect.ReplayStarted started, Copy copy) {
+        if (started.scope().merges() && started.scope().keeps(copy.msgId())) {
+            merged.add(copy);
+        } else {
+            (started.scope().keepsBacklog() ? kept : setAside).add(copy);
+            add(Type.SET_ASIDE, copy, "a replay started");
+        }
+    }
+
     private void replayEnded(Effect.ReplayEnded ended) {
+        for (Copy copy : take(ended.endpointId(), List.of(merged))) {
+            replayed.remove(copy);
+            waiting.add(copy);
+        }
         String reason = ended.failure() == ReplayFailure.CANCELLED ? "the replay was cancelled" : "the replay failed";
         for (Copy copy : take(ended.endpointId(), List.of(setAside, kept))) {
             replayed.remove(copy);

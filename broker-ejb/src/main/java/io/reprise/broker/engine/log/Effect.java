@@ -169,6 +169,9 @@ public sealed interface Effect {
      */
     record ReplayUnconsumed(long endpointId, int generation, long deadLettered, long discarded) implements Effect {}
 
+    /** A replay deleted this many of the messages that waited when it started. Other effects remove them. */
+    record ReplayDiscarded(long endpointId, int generation, long messages) implements Effect {}
+
     /**
      * A replay reached the end of its range. The postponed messages, and the set-aside ones if it keeps them, become the
      * endpoint's backlog beside the remaining copies [LOG.md L21].

@@ -75,6 +75,7 @@ public final class EntryCodec {
     private static final int CONSUMED = 27;
     private static final int REDO_ADVANCED = 28;
     private static final int REPLAY_UNCONSUMED = 39;
+    private static final int REPLAY_DISCARDED = 44;
     private static final int PUBLISHER_FORGOTTEN = 50;
     private static final int GROUPED = 60;
     private static final int REPLACEABLE = 61;
@@ -220,6 +221,8 @@ public final class EntryCodec {
             ReplayCodec.write(out.writeByte(REPLAY_SKIPPED), skipped);
         } else if (effect instanceof Effect.ReplayUnconsumed unconsumed) {
             ReplayCodec.write(out, REPLAY_UNCONSUMED, unconsumed);
+        } else if (effect instanceof Effect.ReplayDiscarded discarded) {
+            ReplayCodec.write(out.writeByte(REPLAY_DISCARDED), discarded);
         } else if (effect instanceof ReplayJoined joined) {
             ReplayCodec.write(out.writeByte(REPLAY_JOINED), joined);
         } else if (effect instanceof ReplayEnded ended) {
@@ -281,6 +284,7 @@ public final class EntryCodec {
             case REPLAY_FED -> ReplayCodec.readFed(in);
             case REPLAY_SKIPPED -> ReplayCodec.readSkipped(in);
             case REPLAY_UNCONSUMED -> ReplayCodec.readUnconsumed(in);
+            case REPLAY_DISCARDED -> ReplayCodec.readDiscarded(in);
             case REPLAY_JOINED -> ReplayCodec.readJoined(in);
             case REPLAY_ENDED -> ReplayCodec.readEnded(in);
             case ACKS_RECORDED -> readRecorded(in);

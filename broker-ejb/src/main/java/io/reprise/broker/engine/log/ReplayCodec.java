@@ -153,6 +153,16 @@ final class ReplayCodec {
         return new Effect.ReplayUnconsumed(in.readVarLong(), in.readVarInt(), in.readVarLong(), in.readVarLong());
     }
 
+    static void write(WireWriter out, Effect.ReplayDiscarded discarded) {
+        out.writeVarLong(discarded.endpointId())
+                .writeVarInt(discarded.generation())
+                .writeVarLong(discarded.messages());
+    }
+
+    static Effect.ReplayDiscarded readDiscarded(WireReader in) {
+        return new Effect.ReplayDiscarded(in.readVarLong(), in.readVarInt(), in.readVarLong());
+    }
+
     static void writeAdvanced(WireWriter out, int tag, Effect.RedoAdvanced advanced) {
         out.writeByte(tag)
                 .writeVarLong(advanced.endpointId())

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param rollForward null unless those commits follow a restore point
  * @param redo null if it follows the order of publication
  * @param movableStart whether a trim before the first batch moves the start, instead of failing the replay [LOG.md L52]
+ * @param discardThroughMsgId below {@link Long#MAX_VALUE}, the replay {@linkplain #merges merges} the waiting messages after this id
  */
 public record ReplayScope(
         String selector,
@@ -24,7 +25,8 @@ public record ReplayScope(
         @Nullable CommitRange consumed,
         @Nullable RollForward rollForward,
         @Nullable Redo redo,
-        boolean movableStart) {
+        boolean movableStart,
+        long discardThroughMsgId) {
     /** Replaces the backlog with all messages of the range. */
     public static final ReplayScope REPLACE = new ReplayScope("", false);
 
@@ -34,30 +36,55 @@ public record ReplayScope(
     private static final int ROLLS_FORWARD = 1 << 3;
     private static final int REDOES = 1 << 4;
     private static final int MOVABLE_START = 1 << 5;
+    private static final int MERGES = 1 << 6;
 
     public ReplayScope(String selector, boolean keepsBacklog) {
-        this(selector, keepsBacklog, null, null, null, null, false);
+        this(selector, keepsBacklog, null, null, null, null, false, Long.MAX_VALUE);
+    }
+
+    public ReplayScope discardingThrough(long msgId) {
+        return new ReplayScope(selector, keepsBacklog, routes, consumed, rollForward, redo, movableStart, msgId);
+    }
+
+    /** Whether waiting messages that the replay does not select are delivered among its copies, in the order of their ids [LOG.md L21]. */
+    public boolean merges() {
+        return discardThroughMsgId != Long.MAX_VALUE;
+    }
+
+    /** Whether a waiting message stays on the endpoint if the replay does not deliver it. */
+    public boolean keeps(long msgId) {
+        return keepsBacklog || msgId > discardThroughMsgId;
     }
 
     public ReplayScope with(ReplayRoutes fixed) {
-        return new ReplayScope(selector, keepsBacklog, fixed, consumed, rollForward, redo, movableStart);
+        return new ReplayScope(
+                selector, keepsBacklog, fixed, consumed, rollForward, redo, movableStart, discardThroughMsgId);
     }
 
     public ReplayScope consumedIn(CommitRange commits) {
         return new ReplayScope(
-                selector, keepsBacklog, new ReplayRoutes("", List.of()), commits, rollForward, redo, movableStart);
+                selector,
+                keepsBacklog,
+                new ReplayRoutes("", List.of()),
+                commits,
+                rollForward,
+                redo,
+                movableStart,
+                discardThroughMsgId);
     }
 
     public ReplayScope rollingForward(@Nullable RollForward recovery) {
-        return new ReplayScope(selector, keepsBacklog, routes, consumed, recovery, redo, movableStart);
+        return new ReplayScope(
+                selector, keepsBacklog, routes, consumed, recovery, redo, movableStart, discardThroughMsgId);
     }
 
     public ReplayScope redoing(@Nullable Redo how) {
-        return new ReplayScope(selector, keepsBacklog, routes, consumed, rollForward, how, movableStart);
+        return new ReplayScope(
+                selector, keepsBacklog, routes, consumed, rollForward, how, movableStart, discardThroughMsgId);
     }
 
     public ReplayScope withMovableStart() {
-        return new ReplayScope(selector, keepsBacklog, routes, consumed, rollForward, redo, true);
+        return new ReplayScope(selector, keepsBacklog, routes, consumed, rollForward, redo, true, discardThroughMsgId);
     }
 
     /** Whether the replay belongs to a stored recovery. */
@@ -81,11 +108,15 @@ public record ReplayScope(
                 | (consumed == null ? 0 : BY_CONSUMPTION)
                 | (rollForward == null ? 0 : ROLLS_FORWARD)
                 | (redo == null ? 0 : REDOES)
-                | (movableStart ? MOVABLE_START : 0);
+                | (movableStart ? MOVABLE_START : 0)
+                | (merges() ? MERGES : 0);
         out.writeString(selector).writeByte(flags);
         writeSelection(out);
         if (redo != null) {
             redo.write(out);
+        }
+        if (merges()) {
+            out.writeVarLong(discardThroughMsgId);
         }
     }
 
@@ -105,7 +136,8 @@ public record ReplayScope(
     public static ReplayScope read(WireReader in) {
         String selector = in.readString();
         int flags = in.readByte();
-        if ((flags & ~(KEEPS_BACKLOG | HAS_ROUTES | BY_CONSUMPTION | ROLLS_FORWARD | REDOES | MOVABLE_START)) != 0) {
+        if ((flags & ~(KEEPS_BACKLOG | HAS_ROUTES | BY_CONSUMPTION | ROLLS_FORWARD | REDOES | MOVABLE_START | MERGES))
+                != 0) {
             throw new MalformedWireException("flags " + flags + " of a replay are unknown");
         }
         return new ReplayScope(
@@ -115,6 +147,7 @@ public record ReplayScope(
                 (flags & BY_CONSUMPTION) == 0 ? null : new CommitRange(in.readVarLong(), in.readVarLong()),
                 (flags & ROLLS_FORWARD) == 0 ? null : RollForward.read(in),
                 (flags & REDOES) == 0 ? null : Redo.read(in),
-                (flags & MOVABLE_START) != 0);
+                (flags & MOVABLE_START) != 0,
+                (flags & MERGES) == 0 ? Long.MAX_VALUE : in.readVarLong());
     }
 }

@@ -40,8 +40,27 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
     /** The committer lists at most this many ids of a backlog at a time. */
     private static final int IDS_PER_TASK = 1 << 16;
 
-    /** The endpoint's messages, without the copies of a running replay, which a new one would cancel. */
-    private record Backlog(long messages, PackedMap aliasesByRoot) {}
+    /**
+     * The endpoint's messages, without the copies of a running replay, which a new one would cancel.
+     *
+     * @param mergedRoots the originals of the retried messages that the replay would merge. The others are in {@code aliasesByRoot}
+     */
+    private record Backlog(long messages, PackedMap aliasesByRoot, Roaring64Bitmap mergedRoots) {}
+
+    /** Counts the waiting messages that a replay would remove, and those of them that it would not copy. */
+    private static final class Removed {
+        long messages;
+        long notCopied;
+        long lastNotCopiedMsgId;
+
+        void add(long msgId, boolean isCopied) {
+            messages++;
+            if (!isCopied) {
+                notCopied++;
+                lastNotCopiedMsgId = Math.max(lastNotCopiedMsgId, msgId);
+            }
+        }
+    }
 
     /** Returns the counts. They may or may not include messages that are published or acknowledged during the call. */
     public ReplayPreview preview(
@@ -58,47 +77,65 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
                 core.callOnCommitter(state -> Optional.ofNullable(state.endpoint(endpoint.id()))
                         .map(EndpointState::publishedMessages)
                         .orElse(0L)),
-                new PackedMap());
-        new BacklogScan(core, endpoint.id())
-                .forEachAlias((msgId, root) -> backlog.aliasesByRoot().increment(root));
+                new PackedMap(),
+                new Roaring64Bitmap());
+        BacklogScan scan = new BacklogScan(core, endpoint.id());
+        scan.forEachAlias((msgId, root) -> {
+            if (scope.merges() && scope.keeps(msgId)) {
+                backlog.mergedRoots().addLong(root);
+            } else {
+                backlog.aliasesByRoot().increment(root);
+            }
+        });
         Roaring64Bitmap matching = new Roaring64Bitmap();
         long logged = 0;
-        long replayed = 0;
+        long retriedCopies = 0;
         long from = plan.fromMsgId();
         while (from < throughMsgId) {
             LogReader.Page page = log.after(from, throughMsgId);
             Set<Long> waiting = backlog.messages() == 0 ? Set.of() : selection.inBacklog(page.slots());
             for (MessageSlot slot : replayable(page.slots())) {
-                int own = waiting.contains(slot.msgId()) ? 1 : 0;
+                int own = waiting.contains(slot.msgId()) && !scope.keeps(slot.msgId()) ? 1 : 0;
                 // A retried message has a new id, but a replay can deliver its logged original.
                 long retried = backlog.aliasesByRoot().getOrDefault(slot.msgId(), 0);
-                boolean selected = selection.selects(slot, waiting, retried > 0);
+                boolean selected =
+                        !backlog.mergedRoots().contains(slot.msgId()) && selection.selects(slot, waiting, retried > 0);
                 logged += own + (selected ? retried : 0);
                 if (selected) {
                     matching.addLong(slot.msgId());
-                    replayed += own + retried;
+                    retriedCopies += retried;
                 }
             }
             from = page.scannedThroughMsgId();
         }
-        long removed = plan.scope().keepsBacklog() ? 0 : backlog.messages();
-        if (removed > logged) {
+        Removed removed = new Removed();
+        if (!scope.keeps(1)) {
+            scan.forEachId(msgId -> {
+                if (msgId <= lastMsgId && !scope.keeps(msgId)) {
+                    removed.add(msgId, matching.contains(msgId));
+                }
+            });
+        }
+        if (removed.messages > logged) {
             LongPredicate outside = msgId -> msgId <= plan.fromMsgId() || msgId > throughMsgId;
-            logged += countLogged(endpoint, lastMsgId, outside) + countRetried(backlog, selection, outside);
+            logged += countLogged(endpoint, Math.min(lastMsgId, scope.discardThroughMsgId()), outside)
+                    + countRetried(backlog, selection, outside);
         }
         return new ReplayPreview(
                 range,
                 matching.getLongCardinality(),
-                removed,
-                Math.max(0, removed - logged),
+                removed.messages,
+                Math.max(0, removed.messages - logged),
                 topicFilterEnabled,
-                Math.max(0, removed - replayed),
-                backlog.messages() - removed + core.holdings(endpoint).incoming(),
+                Math.max(0, removed.notCopied - retriedCopies),
+                (scope.keeps(Long.MAX_VALUE) ? Math.max(0, backlog.messages() - removed.messages) : 0)
+                        + core.holdings(endpoint).incoming(),
                 0,
                 0,
                 "",
                 brokenPoints(endpoint, plan, matching),
-                countReplaced(endpoint));
+                countReplaced(endpoint),
+                removed.lastNotCopiedMsgId);
     }
 
     /** Counts the running replay's copies. One whose original is set aside counts as part of the backlog instead, because the original returns. */
@@ -193,7 +230,8 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
                 consumed.unrecordedBeforeMillis(),
                 consumed.lostWork(),
                 brokenPoints(endpoint, plan, matching),
-                countReplaced(endpoint));
+                countReplaced(endpoint),
+                0);
     }
 
     private Roaring64Bitmap select(ReplayPlan plan, ReplaySelection selection) {

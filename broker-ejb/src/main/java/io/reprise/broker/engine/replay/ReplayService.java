@@ -284,7 +284,10 @@ public class ReplayService extends Feature<Replay> implements ReplaySpi {
                 committed.setAsideMessages(),
                 committed.replaySkippedMessages(),
                 committed.unconsumed().deadLettered(),
-                committed.unconsumed().discarded());
+                committed.unconsumed().discarded(),
+                committed.outcome().discardedWaitingMsgs(),
+                committed.hasCaughtUp(),
+                committed.outcome().unconsumedMsgs());
     }
 
     /** Estimates the end from the average time per message so far. */

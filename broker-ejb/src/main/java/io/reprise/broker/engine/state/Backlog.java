@@ -109,6 +109,30 @@ final class Backlog {
         return last;
     }
 
+    /** Returns the number of ids after one id, up to and including another. */
+    long count(long afterMsgId, long throughMsgId) {
+        return lanes.values().stream()
+                .mapToLong(lane -> lane.count(afterMsgId, throughMsgId))
+                .sum();
+    }
+
+    /** Returns the highest id that is at most this one, or 0. */
+    long floor(long msgId) {
+        long last = lastMsgId();
+        return last <= msgId
+                ? last
+                : lanes.values().stream()
+                        .mapToLong(lane -> lane.floor(msgId))
+                        .max()
+                        .orElse(0);
+    }
+
+    /** Returns the lowest id above this one, or {@link Long#MAX_VALUE}. */
+    long higher(long msgId) {
+        long first = firstMsgId();
+        return first > msgId ? first : forEachIn(msgId + 1, msgId, (lane, id) -> {});
+    }
+
     void forEach(LaneVisitor visitor) {
         lanes.forEach((number, lane) -> lane.forEachFrom(0, id -> {
             visitor.visit(number, id);

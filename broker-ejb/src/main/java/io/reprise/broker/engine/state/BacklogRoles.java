@@ -22,8 +22,8 @@ final class BacklogRoles {
         /** Its messages are delivered. */
         LIVE,
         /**
-         * It was live when a replay started. It becomes live again if the replay fails, and is dropped if it completes
-         * [LOG.md L21].
+         * It was live when a replay started. It becomes live again unless the replay replaces the backlog and completes
+         * [LOG.md L21]. Some of its messages may be live earlier; see {@link MergedMessages}.
          */
         SET_ASIDE,
         /** It holds new messages until the replay reaches the end of its range. */
@@ -70,11 +70,11 @@ final class BacklogRoles {
         return result;
     }
 
-    /** Returns the live backlogs of published messages by the first id of their range, in ascending order. */
-    Map<Long, Integer> liveRanges() {
+    /** Returns a role's backlogs of published messages by the first id of their range, in ascending order. */
+    Map<Long, Integer> ranges(Role role) {
         Map<Long, Integer> result = new TreeMap<>();
         receiving.forEach((from, number) -> {
-            if (roles.get(number) == Role.LIVE) {
+            if (roles.get(number) == role) {
                 result.put(from, number);
             }
         });

@@ -18,6 +18,7 @@ final class Backlogs {
     private final long endpointId;
     private final TreeMap<Integer, Backlog> backlogs = new TreeMap<>();
     private final BacklogRoles roles = new BacklogRoles();
+    private final MergedMessages merged = new MergedMessages(this);
     private final RowMarker dirty;
     private long copiedOriginals;
 
@@ -28,6 +29,17 @@ final class Backlogs {
 
     BacklogRoles roles() {
         return roles;
+    }
+
+    MergedMessages merged() {
+        return merged;
+    }
+
+    /** Returns the role of a message in this backlog, which differs from the backlog's if the message is merged. */
+    @Nullable
+    Role roleOf(int number, long msgId) {
+        Role role = roles.roleOf(number);
+        return role == Role.SET_ASIDE && merged.covers(msgId) ? Role.LIVE : role;
     }
 
     Backlog getOrCreate(int number) {
@@ -56,6 +68,10 @@ final class Backlogs {
         boolean wasCopied = copiedOriginals > 0 && isCopiedOriginal(msgId);
         boolean removed = backlog != null && backlog.remove(msgId, commitNo);
         copiedOriginals -= removed && wasCopied ? 1 : 0;
+        if (removed && (wasCopied || roles.roleOf(number) == Role.SET_ASIDE) && merged.covers(msgId)) {
+            // Without its copy, an original is merged until its own removal, which is in the same entry.
+            merged.add(number == roles.replayed() ? 1 : -1);
+        }
         return removed;
     }
 
@@ -76,7 +92,7 @@ final class Backlogs {
         forEach(roles.replayed(), (lane, msgId) -> copiedOriginals += isCopiedOriginal(msgId) ? 1 : 0);
     }
 
-    private boolean isCopiedOriginal(long msgId) {
+    boolean isCopiedOriginal(long msgId) {
         return contains(Role.SET_ASIDE, roles.backlogFor(msgId), msgId) && isCopy(msgId);
     }
 
@@ -100,7 +116,11 @@ final class Backlogs {
         for (int number : roles.withRole(role)) {
             sum += getOrCreate(number).messages();
         }
-        return sum;
+        return switch (role) {
+            case LIVE -> sum + merged.count();
+            case SET_ASIDE -> sum - merged.count();
+            case POSTPONED -> sum;
+        };
     }
 
     /** Returns the number of copies from a running replay. */
@@ -133,11 +153,11 @@ final class Backlogs {
                 return true;
             }
         }
-        return false;
+        return merged.count() > 0 && contains(Role.LIVE, roles.backlogFor(msgId), msgId);
     }
 
     boolean contains(Role role, int number, long msgId) {
-        return roles.roleOf(number) == role && getOrCreate(number).contains(msgId);
+        return roleOf(number, msgId) == role && getOrCreate(number).contains(msgId);
     }
 
     /** Returns whether any backlog contains the message, whatever its role. */
@@ -152,7 +172,7 @@ final class Backlogs {
 
     /** Returns the lowest id in the backlogs with this role, or 0 if they are empty. */
     long firstMsgId(Role role) {
-        long first = 0;
+        long first = role == Role.LIVE && merged.count() > 0 ? merged.firstMsgId() : 0;
         for (int number : roles.withRole(role)) {
             long lowest = getOrCreate(number).firstMsgId();
             first = first == 0 ? lowest : lowest == 0 ? first : Math.min(first, lowest);
@@ -162,15 +182,20 @@ final class Backlogs {
 
     /** Returns the highest id in the backlogs being delivered (live), or 0 if there is none. */
     long lastMsgId() {
-        long last = 0;
+        long last = merged.count() > 0 ? merged.lastMsgId() : 0;
         for (int number : roles.withRole(Role.LIVE)) {
             last = Math.max(last, getOrCreate(number).lastMsgId());
         }
         return last;
     }
 
+    /** Returns whether live messages from before the running replay can lie among its copies. */
+    private boolean isInterleaved() {
+        return merged.count() > 0 || roles.hasKeptBacklog();
+    }
+
     void forEachLive(LaneVisitor visitor) {
-        if (!roles.hasKeptBacklog()) {
+        if (!isInterleaved()) {
             roles.withRole(Role.LIVE).forEach(number -> getOrCreate(number).forEach(visitor));
             return;
         }
@@ -191,7 +216,7 @@ final class Backlogs {
 
     /** Visits a {@link Lane}'s live ids in ascending order, starting at {@code from}, until the visitor returns false. */
     void forEachInLane(int lane, long from, IdVisitor visitor) {
-        if (!roles.hasKeptBacklog()) {
+        if (!isInterleaved()) {
             forEachInLane(roles.withRole(Role.LIVE), lane, from, visitor);
             return;
         }
@@ -203,7 +228,10 @@ final class Backlogs {
             next[0] = msgId;
             return goOn[0] && visitor.visit(msgId);
         };
-        if (forEachInLane(published(), lane, from, afterLowerCopies)) {
+        List<Integer> live = published().stream()
+                .filter(number -> roles.roleOf(number) == Role.LIVE)
+                .toList();
+        if (merged.forEachInLane(lane, from, afterLowerCopies) && forEachInLane(live, lane, from, afterLowerCopies)) {
             copies.forEachInLane(lane, next[0], visitor);
         }
     }
@@ -221,6 +249,7 @@ final class Backlogs {
     int[] laneNumbers() {
         TreeSet<Integer> numbers = new TreeSet<>();
         roles.withRole(Role.LIVE).forEach(number -> getOrCreate(number).forEachLane(numbers::add));
+        merged.forEachLane(numbers::add);
         return numbers.stream().mapToInt(Integer::intValue).toArray();
     }
 

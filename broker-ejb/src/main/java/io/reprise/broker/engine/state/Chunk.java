@@ -96,6 +96,17 @@ final class Chunk {
         return bits.getCardinality();
     }
 
+    /** Returns how many ids are at most this one. */
+    long countThrough(long id) {
+        return id < base ? 0 : bits.rankLong((int) Math.min(id - base, MAX_SPAN - 1));
+    }
+
+    /** Returns the highest id that is at most this one, or 0. */
+    long floor(long id) {
+        long count = countThrough(id);
+        return count == 0 ? 0 : base + bits.select((int) count - 1);
+    }
+
     long first() {
         return base + bits.first();
     }

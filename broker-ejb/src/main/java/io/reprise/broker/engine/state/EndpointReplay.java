@@ -97,6 +97,14 @@ public record EndpointReplay(
         return readsLog() && trimmedThroughMsgId > cursorMsgId && !startMoves;
     }
 
+    /** Returns the id up to which a running replay has {@linkplain MergedMessages merged} the waiting messages, or 0 if it merges none. */
+    public long mergedThroughMsgId() {
+        if (!state.isRunning() || !scope.merges()) {
+            return 0;
+        }
+        return state.holdsBack() ? cursorMsgId : Long.MAX_VALUE;
+    }
+
     EndpointReplay started(ReplayStarted start) {
         List<String> used = new ArrayList<>(usedReplayIds);
         if (!start.replayId().isEmpty() && !used.contains(start.replayId())) {
@@ -198,7 +206,7 @@ public record EndpointReplay(
         return with(state, cursorMsgId, fedMsgs, fedMillis, suspectMsgId, loaded);
     }
 
-    /** Writes all but the scope, which {@link EndpointState} appends only if it is not the default. */
+    /** Writes all but the scope, which {@link EndpointState} appends. */
     void serialize(WireWriter out) {
         out.writeByte(state.ordinal())
                 .writeVarLong(starts)

@@ -5,6 +5,7 @@ import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.Effect.ReplayEnded;
 import io.reprise.broker.engine.log.Effect.ReplayFed;
 import io.reprise.broker.engine.log.Effect.ReplayStarted;
+import io.reprise.broker.engine.log.EntryHead;
 import io.reprise.broker.engine.log.Redo;
 import io.reprise.broker.engine.log.ReplayScope;
 import io.reprise.broker.engine.state.BacklogRoles.Role;
@@ -32,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * {@link Backlog}. Changed only by {@link VpnState#apply}, and used only by the committer thread.
  */
 public final class EndpointState {
-    private static final int FORMAT = 1;
+    /** Format 1 has no {@link ReplayOutcome}, and omits trailing defaults. */
+    private static final int FORMAT = 2;
 
     final long id;
     private final Backlogs backlogs;
@@ -44,6 +46,7 @@ public final class EndpointState {
     private EndpointReplay replay = EndpointReplay.NONE;
     private long replaySkippedMessages;
     private UnconsumedCopies unconsumed = UnconsumedCopies.NONE;
+    private ReplayOutcome outcome = ReplayOutcome.NONE;
     private long totalAsOf;
     private long reservedMessages;
     private long reservedBytes;
@@ -66,9 +69,24 @@ public final class EndpointState {
         return backlogs.generationOf(msgId);
     }
 
+    /** Like {@link #generationOf}, for the message itself rather than a replay's copy of it. */
+    public int publishedGenerationOf(long msgId) {
+        return backlogs.roles().backlogFor(msgId);
+    }
+
     /** Returns the live backlogs, except that of a replay's copies, by the first id of their range. */
     public Map<Long, Integer> liveRanges() {
-        return backlogs.roles().liveRanges();
+        return backlogs.roles().ranges(Role.LIVE);
+    }
+
+    /** Like {@link #liveRanges}, for the set-aside backlogs. */
+    public Map<Long, Integer> setAsideRanges() {
+        return backlogs.roles().ranges(Role.SET_ASIDE);
+    }
+
+    /** Returns how many of the live messages are {@link MergedMessages}. Like their backlog, they use no quota until the replay ends. */
+    public long mergedMessages() {
+        return backlogs.merged().count();
     }
 
     /** Returns the number of messages, including those in flight or in doubt. */
@@ -141,6 +159,10 @@ public final class EndpointState {
     /** Returns how many logged messages the last replay could not read. */
     public long replaySkippedMessages() {
         return replaySkippedMessages;
+    }
+
+    ReplayOutcome outcome() {
+        return outcome;
     }
 
     UnconsumedCopies unconsumed() {
@@ -238,6 +260,11 @@ public final class EndpointState {
         return backlogs.contains(Role.SET_ASIDE, generation, msgId);
     }
 
+    /** Returns whether a whole backlog is set aside, although some of its messages may be {@link MergedMessages}. */
+    public boolean isSetAside(int generation) {
+        return backlogs.roles().roleOf(generation) == Role.SET_ASIDE;
+    }
+
     /** Returns whether any backlog contains the message, whatever its role. If so, it must stay stored. */
     public boolean holds(long msgId) {
         return backlogs.containsInAny(msgId);
@@ -260,7 +287,7 @@ public final class EndpointState {
         return backlogs.firstMsgId(Role.LIVE);
     }
 
-    /** Returns the lowest set-aside id, or 0 if there is none. */
+    /** Returns the lowest id in the set-aside backlogs, or 0 if there is none. */
     public long firstSetAsideMsgId() {
         return backlogs.firstMsgId(Role.SET_ASIDE);
     }
@@ -347,6 +374,14 @@ public final class EndpointState {
 
     // ---- queries for starting a replay ----
 
+    /** Returns the highest id that {@link #holdsPublished}, or 0. */
+    public long lastPublishedMsgId() {
+        return backlogs.published().stream()
+                .mapToLong(number -> backlogs.getOrCreate(number).lastMsgId())
+                .max()
+                .orElse(0);
+    }
+
     /** Returns the highest backlog generation so far. */
     public int lastGeneration() {
         return backlogs.roles().last();
@@ -368,8 +403,8 @@ public final class EndpointState {
         if (loadedReplay.length > 0) {
             WireReader in = new WireReader(loadedReplay);
             int format = in.readByte();
-            if (format != FORMAT) {
-                throw new MalformedWireException("replay of format " + format + ", known: " + FORMAT);
+            if (format < 1 || format > FORMAT) {
+                throw new MalformedWireException("replay of format " + format + ", known: 1 to " + FORMAT);
             }
             backlogs.roles().load(in);
             replay = EndpointReplay.load(in);
@@ -377,6 +412,7 @@ public final class EndpointState {
             replaySkippedMessages = in.hasMore() ? in.readVarLong() : 0;
             replay = in.hasMore() ? replay.withScope(ReplayScope.read(in)) : replay;
             unconsumed = UnconsumedCopies.load(in);
+            outcome = format == 1 ? ReplayOutcome.NONE : ReplayOutcome.load(in);
             in.requireEnd();
         }
     }
@@ -391,17 +427,10 @@ public final class EndpointState {
         backlogs.roles().serialize(out);
         replay.serialize(out);
         bytes.serialize(out);
-        boolean hasUnconsumed = !unconsumed.equals(UnconsumedCopies.NONE);
-        boolean isScoped = hasUnconsumed || !replay.scope().equals(ReplayScope.REPLACE);
-        if (replaySkippedMessages > 0 || isScoped) {
-            out.writeVarLong(replaySkippedMessages);
-        }
-        if (isScoped) {
-            replay.scope().write(out);
-        }
-        if (hasUnconsumed) {
-            unconsumed.appendTo(out);
-        }
+        out.writeVarLong(replaySkippedMessages);
+        replay.scope().write(out);
+        unconsumed.appendTo(out);
+        outcome.appendTo(out);
         return out.toByteArray();
     }
 
@@ -414,6 +443,7 @@ public final class EndpointState {
     void endRecovery() {
         backlogs.dropUnknown();
         backlogs.recountCopiedOriginals();
+        backlogs.merged().reset(replay);
     }
 
     // ---- applying effects ----
@@ -450,12 +480,15 @@ public final class EndpointState {
     }
 
     boolean remove(int generation, long msgId, long commitNo) {
+        long mergedBefore = mergedMessages();
         if (!backlogs.remove(generation, msgId, commitNo)) {
             return false;
         }
         markChanged();
-        if (backlogs.roles().roleOf(generation) != Role.SET_ASIDE) {
-            totals.addMessages(-1);
+        long merged = mergedMessages() - mergedBefore;
+        boolean wasSetAside = isSetAside(generation);
+        totals.addMessages(merged - (wasSetAside ? 0 : 1));
+        if (!wasSetAside || merged < 0) {
             reportRemoval(msgId);
         }
         return true;
@@ -578,16 +611,27 @@ public final class EndpointState {
             return;
         }
         if (replay.state().isRunning()) { // A log repair discarded the commit that ended the previous replay.
-            endReplay(new ReplayEnded(id, replay.generation(), ReplayFailure.FAILED, start.timeMillis()), commitNo);
+            endReplay(
+                    new ReplayEnded(id, replay.generation(), ReplayFailure.FAILED, start.timeMillis()),
+                    start.postponedFromMsgId() - 1,
+                    commitNo);
         }
         totals.addMessages(-messages());
         totals.addBytes(-bytes.live());
-        backlogs.roles().start(start.generation(), start.postponed(), start.postponedFromMsgId(), start.emptied());
-        start.emptied().forEach(backlogs::drop);
+        // After a log repair has discarded an earlier start, a listed backlog can hold the messages that followed that
+        // start.
+        List<Integer> emptied = start.emptied().stream()
+                .filter(number -> backlogs.getOrCreate(number).messages() == 0)
+                .toList();
+        backlogs.roles().start(start.generation(), start.postponed(), start.postponedFromMsgId(), emptied);
+        emptied.forEach(backlogs::drop);
         bytes.start();
         replaySkippedMessages = 0;
         unconsumed = UnconsumedCopies.NONE;
+        outcome = ReplayOutcome.NONE;
         setReplay(replay.started(start));
+        backlogs.merged().reset(replay);
+        totals.addMessages(mergedMessages());
         dirty.mark(new TotalKey(id));
     }
 
@@ -615,6 +659,28 @@ public final class EndpointState {
         }
     }
 
+    void addDiscarded(long messages, long commitNo) {
+        setOutcome(outcome.plusDiscarded(messages), commitNo);
+    }
+
+    void countUnconsumed(Effect.Removed removed, EntryHead head, long commitNo) {
+        setOutcome(outcome.after(removed, head, replay), commitNo);
+    }
+
+    private void setOutcome(ReplayOutcome next, long commitNo) {
+        if (commitNo > totalAsOf && !next.equals(outcome)) {
+            outcome = next;
+            markChanged();
+            dirty.mark(new TotalKey(id));
+        }
+    }
+
+    private void advanceMerge() {
+        long before = mergedMessages();
+        backlogs.merged().advance(replay);
+        totals.addMessages(mergedMessages() - before);
+    }
+
     void addCopies(ReplayFed fed, long commitNo) {
         Backlog backlog = existing(fed.generation());
         if (backlog == null) {
@@ -631,34 +697,45 @@ public final class EndpointState {
         addBytes(fed.generation(), fed.sizeBytes(), commitNo);
         if (commitNo > totalAsOf) {
             setReplay(replay.fed(fed));
+            advanceMerge();
         }
     }
 
     /** Makes the postponed messages live, and the set-aside ones if the replay keeps them. */
-    void joinReplay(long commitNo) {
+    void joinReplay(long lastMsgId, long commitNo) {
         if (commitNo <= totalAsOf) {
             return;
         }
         if (replay.scope().keepsBacklog()) {
-            totals.addMessages(setAsideMessages());
-            totals.addBytes(bytes.restore());
-            backlogs.roles().restore();
+            restoreBacklog();
         }
         backlogs.roles().join();
         bytes.join();
+        outcome = outcome.joinedAt(lastMsgId);
         setReplay(replay.joined());
+        advanceMerge();
         dirty.mark(new TotalKey(id));
     }
 
+    private void restoreBacklog() {
+        totals.addMessages(setAsideMessages());
+        totals.addBytes(bytes.restore());
+        backlogs.roles().restore();
+    }
+
     /** Ends the replay, and returns the dropped backlogs, whose references the caller must release. */
-    Collection<Backlog> endReplay(ReplayEnded end, long commitNo) {
+    Collection<Backlog> endReplay(ReplayEnded end, long lastMsgId, long commitNo) {
         if (commitNo <= totalAsOf) {
             return List.of();
         }
         List<Backlog> dropped = new ArrayList<>(2);
         if (end.failure() == ReplayFailure.NONE) {
             if (replay.state().holdsBack()) { // A log repair discarded the commit that released the postponed messages.
-                joinReplay(commitNo);
+                joinReplay(lastMsgId, commitNo);
+            }
+            outcome = outcome.joinedAt(lastMsgId);
+            if (replay.scope().merges()) {
+                restoreBacklog();
             }
             backlogs.roles().complete().forEach(number -> dropped.add(backlogs.drop(number)));
             totals.addBytes(bytes.complete());
@@ -671,6 +748,7 @@ public final class EndpointState {
         }
         backlogs.recountCopiedOriginals();
         setReplay(replay.ended(end));
+        backlogs.merged().reset(replay);
         dirty.mark(new TotalKey(id));
         return dropped;
     }

@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.state;
 
+import io.reprise.broker.model.replay.ReplayState;
+
 /**
  * An immutable summary of an endpoint's durable state after one commit. The commit thread creates it, and any thread may read it.
  *
@@ -24,10 +26,11 @@ public record EndpointSummary(
 
         long setAsideMessages,
         long replaySkippedMessages,
-        UnconsumedCopies unconsumed) {
+        UnconsumedCopies unconsumed,
+        ReplayOutcome outcome) {
     /** The summary of an empty endpoint that was never replayed. */
-    public static final EndpointSummary NONE =
-            new EndpointSummary(Holdings.NONE, 0, 0, 0, 0, EndpointReplay.NONE, 0, 0, 0, UnconsumedCopies.NONE);
+    public static final EndpointSummary NONE = new EndpointSummary(
+            Holdings.NONE, 0, 0, 0, 0, EndpointReplay.NONE, 0, 0, 0, UnconsumedCopies.NONE, ReplayOutcome.NONE);
 
     /** Returns the number of live messages, including those in flight. */
     public long messages() {
@@ -46,7 +49,14 @@ public record EndpointSummary(
                 endpoint.replayedMessages(),
                 endpoint.setAsideMessages(),
                 endpoint.replaySkippedMessages(),
-                endpoint.unconsumed());
+                endpoint.unconsumed(),
+                endpoint.outcome());
+    }
+
+    /** Returns whether the last replay has joined the live messages, and everything published before that has left the endpoint. */
+    public boolean hasCaughtUp() {
+        boolean hasJoined = replay.state() == ReplayState.PENDING_COMPLETE || replay.state() == ReplayState.COMPLETE;
+        return hasJoined && (oldestMsgId == 0 || oldestMsgId > outcome.joinedMsgId());
     }
 
     /** Returns how much of the quota is taken. While a replay postpones new messages, the quota does not apply to reserved ones. */

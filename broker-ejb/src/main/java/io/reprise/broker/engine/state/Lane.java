@@ -92,6 +92,28 @@ final class Lane {
         return chunks.lastEntry().getValue().last();
     }
 
+    /** Returns the number of ids after one id, up to and including another. */
+    long count(long afterId, long throughId) {
+        long count = 0;
+        Long start = chunks.floorKey(afterId);
+        for (Chunk chunk : chunks.subMap(start == null ? afterId : start, true, throughId, true)
+                .values()) {
+            count += chunk.countThrough(throughId) - chunk.countThrough(afterId);
+        }
+        return count;
+    }
+
+    /** Returns the highest id that is at most this one, or 0. */
+    long floor(long id) {
+        for (Chunk chunk : chunks.headMap(id, true).descendingMap().values()) {
+            long floor = chunk.floor(id);
+            if (floor != 0) {
+                return floor;
+            }
+        }
+        return 0;
+    }
+
     /** Visits the ids in ascending order, starting at {@code from}, until the visitor returns false. */
     void forEachFrom(long from, IdVisitor visitor) {
         Long start = chunks.floorKey(from);

@@ -16,12 +16,14 @@ final class ReplayEffectApplier {
     private ReplayEffectApplier() {}
 
     /**
+     * @param lastMsgId the last id that was assigned up to this commit
      * @param onCopied receives the id of each message that was copied
      * @param onDropped receives each dropped backlog
      */
     static void apply(
             Effect effect,
             Map<Long, EndpointState> endpoints,
+            long lastMsgId,
             long commitNo,
             LongConsumer onCopied,
             Consumer<Backlog> onDropped) {
@@ -53,15 +55,20 @@ final class ReplayEffectApplier {
             if (endpoint != null) {
                 endpoint.addUnconsumed(counts, commitNo);
             }
+        } else if (effect instanceof Effect.ReplayDiscarded discarded) {
+            EndpointState endpoint = findReplaying(endpoints, discarded.endpointId(), discarded.generation());
+            if (endpoint != null) {
+                endpoint.addDiscarded(discarded.messages(), commitNo);
+            }
         } else if (effect instanceof ReplayJoined joined) {
             EndpointState endpoint = findReplaying(endpoints, joined.endpointId(), joined.generation());
             if (endpoint != null) {
-                endpoint.joinReplay(commitNo);
+                endpoint.joinReplay(lastMsgId, commitNo);
             }
         } else if (effect instanceof ReplayEnded ended) {
             EndpointState endpoint = findReplaying(endpoints, ended.endpointId(), ended.generation());
             if (endpoint != null) {
-                endpoint.endReplay(ended, commitNo).forEach(onDropped);
+                endpoint.endReplay(ended, lastMsgId, commitNo).forEach(onDropped);
             }
         }
     }

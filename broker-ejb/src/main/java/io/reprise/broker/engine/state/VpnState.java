@@ -129,7 +129,7 @@ public final class VpnState {
 
     private void apply(Effect effect, EntryHead head, long commitNo) {
         if (effect instanceof Removed removed) {
-            remove(removed, commitNo);
+            remove(removed, head, commitNo);
             keys.removed(removed);
         } else if (effect instanceof Effect.AcksRecorded recorded) {
             acks.apply(recorded, head, commitNo, this::endpoint);
@@ -173,7 +173,8 @@ public final class VpnState {
             trim(trimmed);
         } else {
             DeliveryEffectApplier.apply(effect, endpoints, commitNo);
-            ReplayEffectApplier.apply(effect, endpoints, commitNo, this::onCopied, this::onBacklogDropped);
+            ReplayEffectApplier.apply(
+                    effect, endpoints, head.lastMsgId(), commitNo, this::onCopied, this::onBacklogDropped);
         }
     }
 
@@ -188,7 +189,7 @@ public final class VpnState {
         }
     }
 
-    private void remove(Removed removed, long commitNo) {
+    private void remove(Removed removed, EntryHead head, long commitNo) {
         EndpointState endpoint = endpoints.get(removed.endpointId());
         if (endpoint == null) {
             return;
@@ -200,6 +201,7 @@ public final class VpnState {
             }
         }
         endpoint.addBytes(removed.generation(), -removed.sizeBytes(), commitNo);
+        endpoint.countUnconsumed(removed, head, commitNo);
     }
 
     /** Adds the reference for a copy that a replay put on an endpoint. */

@@ -23,6 +23,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ReplayBacklog;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
@@ -273,7 +274,11 @@ class MessageEventsTest extends HistoryFixture {
     }
 
     private void replay(Replay replays) {
-        replays.start(MANAGEMENT, EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+        replays.start(
+                MANAGEMENT,
+                EndpointKind.QUEUE,
+                "q",
+                ReplayRequest.from(new ReplayStart.Beginning()).with(ReplayBacklog.DISCARD));
         awaitReplay(replays, ReplayState.PENDING_COMPLETE);
     }
 

@@ -122,6 +122,12 @@ class StoredReplayFormat2Test {
         assertStoredAs("replay-movable-start-format-5.hex", start(ReplayScope.REPLACE.withMovableStart()));
     }
 
+    @Test
+    void aMergeAndADiscardKeepTheirFormat() throws IOException {
+        assertStoredAs("replay-merge-format-7.hex", start(ReplayScope.REPLACE.discardingThrough(300)));
+        assertStoredAs("effect-44-format-7.hex", new Effect.ReplayDiscarded(300, 2, 18));
+    }
+
     private static Effect start(ReplayScope scope) {
         return new Effect.ReplayStarted(300, 2, 3, 901, List.of(), "", 7, 900, 0, List.of("b"), TIME, scope);
     }

@@ -71,7 +71,7 @@ class MetricsDocumentTest {
         return new EndpointSeries.Values(
                 EndpointKind.QUEUE,
                 "q",
-                new EndpointSummary(none.own(), 0, 0, 0, 0, replay, 0, 0, 0, none.unconsumed()),
+                new EndpointSummary(none.own(), 0, 0, 0, 0, replay, 0, 0, 0, none.unconsumed(), none.outcome()),
                 new DispatchMetrics(0, 0, 0, 0, 0, 0, 0, new DispatchCounters()),
                 new DueMessages(0, 0, 0),
                 EndpointCondition.OK,

@@ -21,6 +21,7 @@ import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ReplayBacklog;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
@@ -108,7 +109,12 @@ class ConditionCheckTest {
             broker.publish("late", "m").orThrow();
         }
 
-        broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, DMQ, ReplayRequest.from(new ReplayStart.Beginning()));
+        broker.replay()
+                .start(
+                        MANAGEMENT,
+                        EndpointKind.QUEUE,
+                        DMQ,
+                        ReplayRequest.from(new ReplayStart.Beginning()).with(ReplayBacklog.DISCARD));
         broker.awaitIdle();
 
         assertThat(describe(DMQ))

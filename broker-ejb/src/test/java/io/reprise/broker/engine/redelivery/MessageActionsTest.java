@@ -29,6 +29,7 @@ import io.reprise.broker.model.management.RetryResult;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ReplayBacklog;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
@@ -162,7 +163,11 @@ class MessageActionsTest {
         messages(DMQ).retry("");
 
         var preview = broker.replay()
-                .preview(MANAGEMENT, EndpointKind.QUEUE, "q", ReplayRequest.from(new ReplayStart.Beginning()));
+                .preview(
+                        MANAGEMENT,
+                        EndpointKind.QUEUE,
+                        "q",
+                        ReplayRequest.from(new ReplayStart.Beginning()).with(ReplayBacklog.DISCARD));
 
         assertThat(preview.removedMsgs()).isEqualTo(2);
         assertThat(preview.removedNotLoggedMsgs()).isEqualTo(1);

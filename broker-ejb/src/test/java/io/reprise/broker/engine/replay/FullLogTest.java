@@ -18,6 +18,7 @@ import io.reprise.broker.model.replay.Recoveries;
 import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.RecoveryRequest;
 import io.reprise.broker.model.replay.RecoveryState;
+import io.reprise.broker.model.replay.ReplayBacklog;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayFailure;
 import io.reprise.broker.model.replay.ReplayLog;
@@ -320,7 +321,8 @@ class FullLogTest extends ReplayFixture {
         AtomicInteger reads = new AtomicInteger();
         broker.script.onHeadRead(reads::incrementAndGet);
 
-        ReplayPreview preview = broker.replay().preview(MANAGEMENT, EndpointKind.QUEUE, "q", lastTen);
+        ReplayPreview preview =
+                broker.replay().preview(MANAGEMENT, EndpointKind.QUEUE, "q", lastTen.with(ReplayBacklog.DISCARD));
 
         assertThat(preview.matchingMsgs()).isEqualTo(10);
         assertThat(preview.discardedMsgs()).isEqualTo(4_590);

@@ -22,6 +22,7 @@ import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ReplayBacklog;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
@@ -129,7 +130,7 @@ class ReplayCopiesTest extends ReplayFixture {
                         .trimBefore(new ReplicationGroupMsgId(broker.originBits(), unlogged)))
                 .isOne();
 
-        start(WHOLE_LOG);
+        start(WHOLE_LOG.with(ReplayBacklog.DISCARD));
         assertThat(drainReplay()).containsExactly("kept");
     }
 

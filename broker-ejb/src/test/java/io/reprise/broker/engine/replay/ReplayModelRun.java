@@ -19,6 +19,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ReplayBacklog;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
@@ -393,7 +394,7 @@ final class ReplayModelRun extends ReplayModelFixture {
                         .msgId();
             }
         }
-        start(endpoint, new ReplayRequest(from, to, 0), fromMsgId, throughMsgId);
+        start(endpoint, new ReplayRequest(from, to, 0).with(ReplayBacklog.DISCARD), fromMsgId, throughMsgId);
     }
 
     private void start(ModelEndpoint endpoint, ReplayRequest request, long fromMsgId, long throughMsgId) {

@@ -21,6 +21,7 @@ import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ReplayBacklog;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRequest;
@@ -72,7 +73,7 @@ class ReplayScopeTest extends ReplayFixture {
         ReplayStart afterThird = new ReplayStart.AfterMessage(
                 broker.administration.replayLog().after(0, 3).get(2).id());
 
-        assertThat(preview(ReplayRequest.from(afterThird)))
+        assertThat(preview(ReplayRequest.from(afterThird).with(ReplayBacklog.DISCARD)))
                 .extracting(
                         ReplayPreview::matchingMsgs,
                         ReplayPreview::removedMsgs,

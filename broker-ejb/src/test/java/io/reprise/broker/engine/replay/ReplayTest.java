@@ -23,6 +23,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ReplayBacklog;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayFailure;
 import io.reprise.broker.model.replay.ReplayPreview;
@@ -162,7 +163,7 @@ class ReplayTest extends ReplayFixture {
         broker.administration.removeSubscription(EndpointKind.QUEUE, "q", TopicFilter.of("t/>"));
         broker.publish("#P2P/QUE/q", "direct");
 
-        start(ALL);
+        start(ALL.with(ReplayBacklog.DISCARD));
 
         assertThat(take(broker.consume("q"), 2)).containsExactly("o1", "direct");
         await(ReplayState.COMPLETE);
@@ -568,7 +569,8 @@ class ReplayTest extends ReplayFixture {
         ConsumerSession session = broker.consume("q");
         take(session, 1);
 
-        ReplayPreview preview = broker.replay().preview(MANAGEMENT, EndpointKind.QUEUE, "q", ALL);
+        ReplayPreview preview =
+                broker.replay().preview(MANAGEMENT, EndpointKind.QUEUE, "q", ALL.with(ReplayBacklog.DISCARD));
 
         assertThat(preview.range().loggedMsgs()).isEqualTo(4);
         assertThat(preview.matchingMsgs()).isEqualTo(3);

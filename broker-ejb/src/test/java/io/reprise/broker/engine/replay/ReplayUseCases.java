@@ -51,7 +51,8 @@ record ReplayUseCases(TestClient client, AdministrationSpi administration, Stead
         Instant trimmedTime =
                 Instant.ofEpochMilli(administration.replayLog().status().createdMillis());
 
-        assertThat(replayFromOldest(new ReplayStart.FromTime(trimmedTime), SteadyState.TOPICS) % SteadyState.TOPICS)
+        assertThat(replayFromOldest(new ReplayStart.FromTime(trimmedTime, true), SteadyState.TOPICS)
+                        % SteadyState.TOPICS)
                 .isEqualTo(3);
     }
 

@@ -28,6 +28,7 @@ import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.EndpointNames;
 import io.reprise.broker.model.replay.RecoveryOptions;
 import io.reprise.broker.model.replay.RecoveryRequest;
+import io.reprise.broker.model.replay.ReplayBacklog;
 import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
@@ -146,7 +147,12 @@ class HoldingsTest {
         ReplayLogs.enable(broker.administration());
         publish("t", 1);
         publish("t", 2);
-        broker.replay().start(MANAGEMENT, QUEUE.kind(), "q", ReplayRequest.from(new ReplayStart.Beginning()));
+        broker.replay()
+                .start(
+                        MANAGEMENT,
+                        QUEUE.kind(),
+                        "q",
+                        ReplayRequest.from(new ReplayStart.Beginning()).with(ReplayBacklog.DISCARD));
         await().until(() -> statistics().spooledMsgCount() == 2);
         stageThree(QUEUE, "t");
         broker.vpn()
@@ -179,7 +185,7 @@ class HoldingsTest {
                         .waitingMsgs())
                 .isEqualTo(5);
         assertThat(preview(ReplayRequest.since("p")).keptMsgs()).isEqualTo(5);
-        assertThat(preview(ReplayRequest.from(new ReplayStart.Beginning())))
+        assertThat(preview(ReplayRequest.from(new ReplayStart.Beginning()).with(ReplayBacklog.DISCARD)))
                 .returns(1L, ReplayPreview::removedMsgs)
                 .returns(4L, ReplayPreview::keptMsgs);
     }

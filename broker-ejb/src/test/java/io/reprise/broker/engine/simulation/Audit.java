@@ -244,6 +244,7 @@ final class Audit implements Invariant {
             endpoint.replay.added(copy);
             endpoint.add(copy);
         }
+        endpoint.replay.cursorMsgId = fed.cursorMsgId();
     }
 
     private void remove(RemovalRules rules) {
@@ -265,6 +266,7 @@ final class Audit implements Invariant {
         if (effect instanceof Effect.ReplayStarted started) {
             AuditedEndpoint endpoint = endpoints.get(started.endpointId());
             endpoint.replay = endpoint.requestedReplay;
+            endpoint.replay.cursorMsgId = started.fromMsgId();
             endpoint.replay.started();
         } else if (effect instanceof Effect.ReplayJoined joined) {
             endpoints.get(joined.endpointId()).replay.joined();

@@ -91,13 +91,16 @@ final class AuditedEndpoint {
     /** Returns the messages that consumers can get, in the order of their ids. */
     List<AuditedMessage> visible() {
         return messages.stream()
-                .filter(message -> replay == null || !replay.hides(message))
+                .filter(message -> replay == null || !replay.hides(message) || replay.hasMerged(message))
                 .sorted(Comparator.comparingLong(message -> message.slot.msgId()))
                 .toList();
     }
 
     long usedBytes() {
-        return visible().stream().mapToLong(message -> message.slot.sizeBytes()).sum();
+        return visible().stream()
+                .filter(message -> replay == null || !replay.hasMerged(message))
+                .mapToLong(message -> message.slot.sizeBytes())
+                .sum();
     }
 
     /** Whether it must discard its oldest messages. */

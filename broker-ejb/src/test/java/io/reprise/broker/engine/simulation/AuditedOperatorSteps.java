@@ -5,6 +5,7 @@ import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageAction;
+import io.reprise.broker.model.replay.ReplayBacklog;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
@@ -17,13 +18,15 @@ final class AuditedOperatorSteps {
     private AuditedOperatorSteps() {}
 
     /** Replays the whole log, after a dry run. */
-    record StartReplay(String name, int ratePerSecond, Selection selection, boolean keepBacklog) implements Step {
+    record StartReplay(String name, int ratePerSecond, Selection selection, ReplayBacklog backlog) implements Step {
         static StartReplay draw(RandomChoices choices) {
             return new StartReplay(
                     choices.endpoint(),
                     choices.pick(0, 1, 2),
                     choices.sometimes("replay selectors", 50) ? choices.pick(Selection.values()) : Selection.ALL,
-                    choices.sometimes("kept backlogs", 70));
+                    choices.sometimes("kept backlogs", 50)
+                            ? ReplayBacklog.KEEP
+                            : choices.pick(ReplayBacklog.IN_ORDER, ReplayBacklog.IN_ORDER, ReplayBacklog.DISCARD));
         }
 
         @Override
@@ -33,12 +36,17 @@ final class AuditedOperatorSteps {
 
         private void start(World world, AuditedEndpoint endpoint) {
             ReplayRequest request = new ReplayRequest(
-                    new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), ratePerSecond, selection.text, keepBacklog);
+                    new ReplayStart.Beginning(),
+                    new ReplayEnd.WholeLog(),
+                    ratePerSecond,
+                    selection.text,
+                    backlog,
+                    Optional.empty());
             EndpointLedger routes = world.ledger.endpoint(name).orElseThrow();
             endpoint.requestedReplay = new AuditedReplay(
                     endpoint,
                     world.replay().preview(MANAGEMENT, routes.kind(), name, request),
-                    keepBacklog,
+                    backlog,
                     world.audit.logged(send -> routes.matchesLogged(send) && selection.selects(send)));
             Optional.ofNullable(endpoint.replay).ifPresent(running -> running.cancelled = true);
             world.replay().start(MANAGEMENT, routes.kind(), name, request);

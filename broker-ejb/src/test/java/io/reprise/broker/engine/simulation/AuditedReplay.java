@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.replay.ReplayBacklog;
 import io.reprise.broker.model.replay.ReplayFailure;
 import io.reprise.broker.model.replay.ReplayPreview;
 import java.util.HashSet;
@@ -16,17 +17,21 @@ final class AuditedReplay {
     private final AuditedEndpoint endpoint;
     private final ReplayPreview dryRun;
     private final boolean keepsBacklog;
+    private final boolean merges;
     private final Map<Long, AuditedSend> selected;
     private final Set<AuditedMessage> setAside = new HashSet<>();
     private final Set<Long> added = new HashSet<>();
     private boolean joined;
 
+    long cursorMsgId;
+
     /** @param selected the logged messages that the endpoint and the request select now */
     AuditedReplay(
-            AuditedEndpoint endpoint, ReplayPreview dryRun, boolean keepsBacklog, Map<Long, AuditedSend> selected) {
+            AuditedEndpoint endpoint, ReplayPreview dryRun, ReplayBacklog backlog, Map<Long, AuditedSend> selected) {
         this.endpoint = endpoint;
         this.dryRun = dryRun;
-        this.keepsBacklog = keepsBacklog;
+        this.keepsBacklog = backlog.followsRange();
+        this.merges = backlog.equals(ReplayBacklog.IN_ORDER);
         this.selected = selected;
     }
 
@@ -35,12 +40,18 @@ final class AuditedReplay {
         Violation.check(
                 dryRun.matchingMsgs() >= owed().size()
                         && dryRun.matchingMsgs() <= selected.size()
-                        && (keepsBacklog ? dryRun.keptMsgs() : dryRun.removedMsgs()) >= setAside.size(),
+                        && (keepsBacklog || merges ? dryRun.keptMsgs() : dryRun.removedMsgs()) >= setAside.size(),
                 "dry run",
                 "%s for the ids %s and the backlog %s",
                 dryRun,
                 owed(),
                 setAside);
+    }
+
+    /** Returns whether a waiting message is delivered among the copies. It uses no quota. */
+    boolean hasMerged(AuditedMessage message) {
+        long msgId = message.slot.msgId();
+        return merges && setAside.contains(message) && !added.contains(msgId) && (joined || msgId <= cursorMsgId);
     }
 
     boolean hides(AuditedMessage message) {
@@ -87,8 +98,9 @@ final class AuditedReplay {
             return copies;
         }
         Violation.check(joined && copies.isEmpty(), "replay completed early", "%s remain", copies);
-        List<AuditedMessage> replaced =
-                endpoint.messages.stream().filter(this::hides).toList();
+        List<AuditedMessage> replaced = endpoint.messages.stream()
+                .filter(message -> !merges && hides(message))
+                .toList();
         List<AuditedMessage> discarded = replaced.stream()
                 .filter(message -> !message.sent.withdrawn && !message.sent.erased)
                 .filter(message -> !added.contains(message.slot.rootMsgId()) && !isSuperseded(message.slot.rootMsgId()))
@@ -105,7 +117,9 @@ final class AuditedReplay {
         return selected.keySet().stream()
                 .filter(msgId ->
                         !added.contains(msgId) && !selected.get(msgId).withdrawn && !selected.get(msgId).erased)
-                .filter(msgId -> !keepsBacklog || setAside.stream().noneMatch(kept -> kept.slot.rootMsgId() == msgId))
+                .filter(msgId -> setAside.stream()
+                        .noneMatch(kept -> kept.slot.rootMsgId() == msgId
+                                && (keepsBacklog || (merges && kept.slot.msgId() != msgId))))
                 .toList();
     }
 

@@ -10,6 +10,7 @@ import io.reprise.broker.engine.simulation.AuditedOperatorSteps.StartReplay;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.object.ObjectKind;
+import io.reprise.broker.model.replay.ReplayBacklog;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeValues;
@@ -56,7 +57,7 @@ class ChangeSimulationTest {
         return world -> {
             AttributeValues before = target.read(world.monitor()).orElseThrow();
             for (Map<String, Object> change : Reconfigure.CHANGES.of(attribute)) {
-                new StartReplay(name, 0, Selection.ALL, false).apply(world);
+                new StartReplay(name, 0, Selection.ALL, ReplayBacklog.DISCARD).apply(world);
                 world.checkWithinStep.run();
                 assertThat(world.deployment
                                 .owner()
@@ -78,7 +79,7 @@ class ChangeSimulationTest {
     void replayKeepsTheDivertsOfItsStart() {
         assertCleanOnQueue(
                 publish(3),
-                new StartReplay("a", 1, Selection.ALL, false),
+                new StartReplay("a", 1, Selection.ALL, ReplayBacklog.DISCARD),
                 new ObjectLifeSteps.ToggleObject(ObjectKind.DIVERT));
     }
 
@@ -91,7 +92,7 @@ class ChangeSimulationTest {
                 delete,
                 Reconfigure.endpoint("a", "maxMsgSpoolBytes", 150),
                 Reconfigure.endpoint("a", "overflowPolicy", "discardOld"),
-                new StartReplay("a", 0, Selection.PROPERTY, true));
+                new StartReplay("a", 0, Selection.PROPERTY, ReplayBacklog.KEEP));
     }
 
     @Test
@@ -110,7 +111,7 @@ class ChangeSimulationTest {
                 schedule(),
                 new Act("a", 0, Action.DELETE, ""),
                 schedule(),
-                new StartReplay("a", 0, Selection.ALL, false));
+                new StartReplay("a", 0, Selection.ALL, ReplayBacklog.DISCARD));
     }
 
     @Test

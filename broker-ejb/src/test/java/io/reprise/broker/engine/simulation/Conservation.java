@@ -6,6 +6,7 @@ import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.replay.ReplayState;
+import io.reprise.broker.model.replay.ReplayStatus;
 import io.reprise.broker.model.spi.AdministrationSpi;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -46,16 +47,35 @@ final class Conservation {
                         "replay completed early",
                         "%s remain",
                         endpoint.copies);
+                endpoint.replay.checkDiscarded(status(endpoint));
                 ReplayLedger.complete(endpoint);
             }
+            checkCaughtUp(endpoint);
             endpoint.bindings.forEach(Conservation::followFlow);
         }
     }
 
+    /** The consumers have not caught up while a message from before the replay's join is on the endpoint, and have once it is empty. */
+    private void checkCaughtUp(EndpointLedger endpoint) {
+        if (endpoint.postponedThroughMsgId < 0) {
+            return;
+        }
+        ReplayStatus status = status(endpoint);
+        List<MessageView> listing = list(endpoint);
+        boolean hasJoined = status.state() == ReplayState.PENDING_COMPLETE || status.state() == ReplayState.COMPLETE;
+        Violation.check(
+                status.caughtUp()
+                        ? hasJoined && listing.stream().allMatch(view -> view.msgId() > endpoint.postponedThroughMsgId)
+                        : !hasJoined || !listing.isEmpty(),
+                "caught up",
+                "%s with %s",
+                status,
+                listing);
+    }
+
     private void followReplay(EndpointLedger endpoint, ReplayState state) {
         if (state == ReplayState.FAILED) {
-            endpoint.replay.checkFailure(
-                    world.deployment.owner().replay().status(MANAGEMENT, endpoint.kind(), endpoint.name));
+            endpoint.replay.checkFailure(status(endpoint));
             endpoint.copies.stream()
                     .filter(this::wasDeadLetteredBeforeFailure)
                     .toList()
@@ -67,6 +87,10 @@ final class Conservation {
                     .filter(ExpectedCopy::awaitsReplay)
                     .forEach(copy -> copy.sinceStep = endpoint.ledger.step());
             endpoint.replay.holdsBack = state.holdsBack();
+            if (state.holdsBack()) {
+                endpoint.markPostponed();
+            }
+            endpoint.replay.cursorMsgId = status(endpoint).cursorMsgId();
         }
     }
 
@@ -113,6 +137,10 @@ final class Conservation {
                                 && known.sent == copy.sent
                                 && known.firstOrigin.equals(letter.firstOrigin))
                         .count();
+    }
+
+    private ReplayStatus status(EndpointLedger endpoint) {
+        return world.deployment.owner().replay().status(MANAGEMENT, endpoint.kind(), endpoint.name);
     }
 
     private List<MessageView> list(EndpointLedger endpoint) {

@@ -176,6 +176,6 @@ final class ConsumedSteps {
                         .sorted(Comparator.comparingLong(ConsumedSelection.Ack::orderTick))
                         .map(ConsumedSelection.Ack::sent)
                         .toList());
-        endpoint.replay.checkDryRun(endpoint, dryRun);
+        endpoint.replay.checkDryRun(endpoint, dryRun, false);
     }
 }

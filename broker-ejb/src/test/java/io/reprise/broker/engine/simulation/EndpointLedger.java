@@ -53,6 +53,9 @@ final class EndpointLedger {
     @Nullable
     ReplayLedger replay;
 
+    /** The highest id that is known to precede the join of the last replay, or -1 before the first. */
+    long postponedThroughMsgId = -1;
+
     /** Null unless the last replay began at a restore point, and has not completed. */
     ConsumedSteps.@Nullable Recovery recovery;
 
@@ -83,6 +86,12 @@ final class EndpointLedger {
 
     boolean ordersGroups() {
         return settings.groupOrderEnabled();
+    }
+
+    /** Records that the replay has not joined the live messages yet. */
+    void markPostponed() {
+        postponedThroughMsgId =
+                copies.stream().mapToLong(copy -> copy.msgId).max().orElse(0);
     }
 
     /** Returns the copies, including those that a replay has set aside. */

@@ -30,6 +30,9 @@ final class ExpectedCopy {
 
     boolean replayed;
 
+    /** Whether it waited when the running replay started, and is delivered among that replay's copies. */
+    boolean merged;
+
     /** Its position in a replay that follows the order of consumption, from 1; otherwise 0. */
     int redoRank;
 
@@ -214,13 +217,13 @@ final class ExpectedCopy {
         return endpoint.ledger.nowMillis();
     }
 
-    /** Whether it comes first within one priority. A replay's copy and a kept message with a lower id have no order. */
+    /** Whether it comes first within one priority. A replay's copy and a kept message with a lower id have no order, unless that is merged. */
     boolean precedes(ExpectedCopy other) {
         // If its transaction failed in this step, the other may have been sent while this one was still taken.
         return enlistedStep != endpoint.ledger.step()
                 && msgId != 0
                 && (other.redoRank == 0 || redoRank < other.redoRank)
-                && POSITION.compare(this, other) < 0
+                && (merged || POSITION.compare(this, other) < 0)
                 && (other.msgId == 0 || msgId < other.msgId);
     }
 
@@ -273,7 +276,9 @@ final class ExpectedCopy {
 
     /** Whether it waits for the replay to add it, or for the replay's end. */
     boolean awaitsReplay() {
-        return endpoint.replay != null && endpoint.replay.holdsBack && (!replayed || view == null);
+        return endpoint.replay != null
+                && endpoint.replay.holdsBack
+                && (merged ? msgId == 0 || msgId > endpoint.replay.cursorMsgId : !replayed || view == null);
     }
 
     @Override

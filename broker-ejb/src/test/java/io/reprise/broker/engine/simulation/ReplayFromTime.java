@@ -47,7 +47,7 @@ record ReplayFromTime(String name, int percent, int laterMillis, boolean acceptG
         boolean isRefused = false;
         try {
             world.replay().start(MANAGEMENT, endpoint.kind(), name, request);
-            ReplayLedger.start(endpoint, left, 0, true);
+            ReplayLedger.start(endpoint, left, 0, true, copy -> false);
         } catch (BrokerException e) {
             if (e.code() != ErrorCode.REPLAY_START_TIME_NOT_AVAILABLE) {
                 throw e;

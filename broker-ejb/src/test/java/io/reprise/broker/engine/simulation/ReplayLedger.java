@@ -5,6 +5,7 @@ import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The expected state of a running replay. The ledger expects its copies from the start, regardless of when the broker
@@ -20,6 +21,9 @@ final class ReplayLedger {
     /** Whether the broker still holds live messages back. */
     boolean holdsBack = true;
 
+    /** The last id that the broker has scanned. */
+    long cursorMsgId;
+
     /** The last message that an operator or the whole quota has trimmed since the start, or -1. */
     long forcedTrimMsgId = -1;
 
@@ -31,28 +35,41 @@ final class ReplayLedger {
         this.ratePerSecond = ratePerSecond;
     }
 
-    static void start(EndpointLedger endpoint, List<ConfirmedMessage> range, int ratePerSecond, boolean keepsBacklog) {
-        startSelected(
-                endpoint,
-                range.stream()
-                        .filter(sent ->
-                                endpoint.matchesLogged(sent.send()) && !endpoint.ledger.withdrawn.contains(sent))
-                        .toList(),
-                ratePerSecond,
-                keepsBacklog);
+    /** @param discardable tells the waiting messages that the replay may discard from those that it merges, unless it keeps all */
+    static void start(
+            EndpointLedger endpoint,
+            List<ConfirmedMessage> range,
+            int ratePerSecond,
+            boolean keepsBacklog,
+            Predicate<ExpectedCopy> discardable) {
+        List<ConfirmedMessage> selected = range.stream()
+                .filter(sent -> endpoint.matchesLogged(sent.send()) && !endpoint.ledger.withdrawn.contains(sent))
+                .toList();
+        begin(endpoint, selected, ratePerSecond, keepsBacklog, discardable);
     }
 
     static void startSelected(
             EndpointLedger endpoint, List<ConfirmedMessage> selected, int ratePerSecond, boolean keepsBacklog) {
+        begin(endpoint, selected, ratePerSecond, keepsBacklog, copy -> true);
+    }
+
+    private static void begin(
+            EndpointLedger endpoint,
+            List<ConfirmedMessage> selected,
+            int ratePerSecond,
+            boolean keepsBacklog,
+            Predicate<ExpectedCopy> discardable) {
         endpoint.recovery = null;
         if (endpoint.replay != null) {
             fail(endpoint);
         }
         endpoint.copies.forEach(ExpectedCopy::voidDelivery);
         // A kept backlog waits for the end of the range, just as new messages do.
-        ReplayLedger replay = new ReplayLedger(keepsBacklog ? List.of() : endpoint.copies, ratePerSecond);
+        ReplayLedger replay =
+                new ReplayLedger(keepsBacklog ? List.of() : replaced(endpoint, selected, discardable), ratePerSecond);
         endpoint.replay = replay;
         endpoint.copies.removeAll(replay.setAside);
+        endpoint.copies.forEach(copy -> copy.merged = !keepsBacklog);
         for (ConfirmedMessage sent : selected) {
             endpoint.copies.stream()
                     .filter(kept -> kept.sent.equals(sent))
@@ -60,6 +77,26 @@ final class ReplayLedger {
                     .ifPresentOrElse(
                             replay.skipped::add, () -> endpoint.copies.add(ExpectedCopy.replayed(endpoint, sent)));
         }
+        endpoint.markPostponed();
+    }
+
+    /** Returns the messages that are discarded, or that a copy stands for. A retried message that stays takes the place of its original's copy. */
+    private static List<ExpectedCopy> replaced(
+            EndpointLedger endpoint, List<ConfirmedMessage> selected, Predicate<ExpectedCopy> discardable) {
+        List<ConfirmedMessage> retried = endpoint.copies.stream()
+                .filter(copy -> !discardable.test(copy) && copy.msgId != copy.sent.msgId())
+                .map(copy -> copy.sent)
+                .toList();
+        return endpoint.copies.stream()
+                .filter(copy ->
+                        discardable.test(copy) || (selected.contains(copy.sent) && !retried.contains(copy.sent)))
+                .toList();
+    }
+
+    /** Checks the count in the status of a completed replay. The originals of its copies have left with them. */
+    void checkDiscarded(ReplayStatus status) {
+        Violation.check(
+                status.discardedWaitingMsgs() == setAside.size(), "discard count", "%s for %s", status, setAside);
     }
 
     void follow(EndpointLedger endpoint, List<ConfirmedMessage> order) {
@@ -73,7 +110,7 @@ final class ReplayLedger {
     }
 
     /** Checks that the dry run of a replay that has just started counted what it will deliver and discard. */
-    void checkDryRun(EndpointLedger endpoint, ReplayPreview dryRun) {
+    void checkDryRun(EndpointLedger endpoint, ReplayPreview dryRun, boolean removes) {
         List<ConfirmedMessage> replayed = endpoint.copies.stream()
                 .filter(copy -> copy.replayed)
                 .map(copy -> copy.sent)
@@ -82,7 +119,7 @@ final class ReplayLedger {
                 setAside.stream().filter(copy -> !replayed.contains(copy.sent)).toList();
         Violation.check(
                 dryRun.matchingMsgs() == replayed.size()
-                        && dryRun.removedMsgs() == setAside.size()
+                        && dryRun.removedMsgs() == (removes ? setAside.size() : 0)
                         && dryRun.discardedMsgs() == discarded.size(),
                 "dry run",
                 "%s, but %s are replayed and %s discarded",
@@ -122,12 +159,14 @@ final class ReplayLedger {
         endpoint.copies.stream().filter(copy -> copy.replayed).toList().forEach(endpoint::discard);
         endpoint.copies.forEach(ExpectedCopy::voidDelivery);
         endpoint.copies.addAll(0, endpoint.replay.setAside);
+        endpoint.copies.forEach(copy -> copy.merged = false);
         endpoint.replay = null;
     }
 
     static void complete(EndpointLedger endpoint) {
         endpoint.recovery = null;
         List.copyOf(endpoint.replay.setAside).forEach(endpoint::discard);
+        endpoint.copies.forEach(copy -> copy.merged = false);
         endpoint.replay = null;
     }
 }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
+import io.reprise.broker.model.replay.ReplayBacklog;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,7 +51,7 @@ class ReplayRegressionTest {
                                 new Send(22, "t/0", 2, 4, 0, 500, 100000, false, PERSISTENT, SCHEDULE),
                                 new Send(23, "t/1", 0, 4, 0, 0, 8, false, PERSISTENT, NONE))),
                 new Step.Series(List.of(
-                        new AuditedOperatorSteps.StartReplay("b", 2, Selection.ALL, false),
+                        new AuditedOperatorSteps.StartReplay("b", 2, Selection.ALL, ReplayBacklog.DISCARD),
                         new Reconfigure(new Target.OfEndpoint("dead"), Map.of("expiryMsgQueue", "park")))),
                 new AuditedDrain());
     }
@@ -80,7 +81,7 @@ class ReplayRegressionTest {
                         new Reconfigure(new Target.OfVpn(), Map.of("enabled", true)),
                         new ExpireWhileDisabled())),
                 new AuditedOperatorSteps.Act("dead", 0, AuditedOperatorSteps.Action.DELETE, "b"),
-                new AuditedOperatorSteps.StartReplay("a", 2, Selection.ALL, false),
+                new AuditedOperatorSteps.StartReplay("a", 2, Selection.ALL, ReplayBacklog.DISCARD),
                 new AuditedOperatorSteps.Act("dead", 0, AuditedOperatorSteps.Action.COPY, "a"),
                 new TimeSteps.Advance(1000, true));
     }
@@ -106,7 +107,7 @@ class ReplayRegressionTest {
                 new ConsumerSteps.Bind(1, "a", Client.Kind.REMOTE, Selection.ALL, 3, 0, true),
                 new ConsumerSteps.Bind(2, "a", Client.Kind.REMOTE, Selection.ALL, 20, 2, false),
                 new ActOnMessage("a", 4, new MessageAction.Delete(), Optional.empty()),
-                new ReplaySteps.StartReplay("a", 0, 100, 0, Selection.ALL, true),
+                new ReplaySteps.StartReplay("a", 0, 100, 0, Selection.ALL, ReplayBacklog.KEEP),
                 new SendSteps.Commit(
                         2, 9, List.of(new Send(15, "t/0", 0, 4, 10000, 0, 8, true, PERSISTENT, LAST_VALUE))),
                 new ConsumedSteps.ReplayPeriod("a", 0, 60, Selection.ALL),

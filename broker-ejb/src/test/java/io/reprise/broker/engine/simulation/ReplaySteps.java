@@ -6,6 +6,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.LoggedMessage;
+import io.reprise.broker.model.replay.ReplayBacklog;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRequest;
@@ -14,6 +15,7 @@ import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Replays and the replay log. Positions in the log are given in percent of its length. */
@@ -38,7 +40,7 @@ final class ReplaySteps {
     }
 
     record StartReplay(
-            String name, int fromPercent, int toPercent, int ratePerSecond, Selection selection, boolean keepBacklog)
+            String name, int fromPercent, int toPercent, int ratePerSecond, Selection selection, ReplayBacklog backlog)
             implements Step {
         static StartReplay draw(RandomChoices choices) {
             return new StartReplay(
@@ -47,7 +49,9 @@ final class ReplaySteps {
                     choices.pick(100, 100, 70),
                     choices.sometimes("replay rates", 60) ? choices.pick(1, 2) : 0,
                     choices.sometimes("replay selectors", 50) ? choices.pick(Selection.values()) : Selection.ALL,
-                    choices.sometimes("kept backlogs", 70));
+                    choices.sometimes("kept backlogs", 50)
+                            ? ReplayBacklog.KEEP
+                            : choices.pick(ReplayBacklog.IN_ORDER, ReplayBacklog.IN_ORDER, ReplayBacklog.DISCARD));
         }
 
         @Override
@@ -66,7 +70,8 @@ final class ReplaySteps {
                     to == log.size() ? new ReplayEnd.WholeLog() : new ReplayEnd.AtMessage(id(world, log.get(to - 1))),
                     ratePerSecond,
                     selection.text,
-                    keepBacklog);
+                    backlog,
+                    Optional.empty());
             ReplayPreview dryRun = world.replay().preview(MANAGEMENT, endpoint.kind(), name, request);
             long held =
                     world.monitor().endpointStatistics(endpoint.kind(), name).totalMsgCount();
@@ -80,8 +85,42 @@ final class ReplaySteps {
             world.replay().start(MANAGEMENT, endpoint.kind(), name, request);
             List<ConfirmedMessage> selected =
                     log.subList(from, to).stream().filter(selection::selects).toList();
-            ReplayLedger.start(endpoint, selected, ratePerSecond, keepBacklog);
-            endpoint.replay.checkDryRun(endpoint, dryRun);
+            boolean discards = backlog.equals(ReplayBacklog.DISCARD);
+            ReplayLedger.start(endpoint, selected, ratePerSecond, backlog.followsRange(), copy -> discards);
+            endpoint.replay.checkDryRun(endpoint, dryRun, discards);
+        }
+    }
+
+    /** Previews a replay that discards the backlog, sends another message, and starts the replay as previewed. That message must stay. */
+    record DiscardAsPreviewed(String name, int ratePerSecond, Selection selection, int number) implements Step {
+        static DiscardAsPreviewed draw(RandomChoices choices) {
+            return new DiscardAsPreviewed(
+                    choices.endpoint(), choices.pick(0, 1), choices.pick(Selection.values()), choices.nextNumber());
+        }
+
+        @Override
+        public void apply(World world) {
+            world.ledger
+                    .endpoint(name)
+                    .filter(endpoint -> endpoint.replay == null)
+                    .ifPresent(endpoint -> start(world, endpoint));
+        }
+
+        private void start(World world, EndpointLedger endpoint) {
+            ReplayRequest request = new ReplayRequest(
+                    new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), ratePerSecond, selection.text, false);
+            long through = world.replay()
+                    .preview(MANAGEMENT, endpoint.kind(), name, request)
+                    .discardThroughMsgId();
+            List<ExpectedCopy> counted = List.copyOf(endpoint.copies);
+            new SendSteps.Publish(0, false, List.of(Send.plain(number, 8))).apply(world);
+            world.checkWithinStep.run();
+            world.replay()
+                    .start(MANAGEMENT, endpoint.kind(), name, request.with(ReplayBacklog.discardThrough(through)));
+            List<ConfirmedMessage> selected =
+                    world.ledger.logged().stream().filter(selection::selects).toList();
+            ReplayLedger.start(
+                    endpoint, selected, ratePerSecond, false, copy -> counted.contains(copy) && copy.msgId <= through);
         }
     }
 
@@ -134,7 +173,7 @@ final class ReplaySteps {
         public void apply(World world) {
             for (int i = 0; i < SENDS; i++) {
                 if (i == SENDS - SENDS_AFTER_START) {
-                    new StartReplay(name, 0, 100, 1, Selection.ALL, false).apply(world);
+                    new StartReplay(name, 0, 100, 1, Selection.ALL, ReplayBacklog.IN_ORDER).apply(world);
                     world.checkWithinStep.run();
                 }
                 new SendSteps.Publish(0, false, List.of(Send.plain(numbers.get(i), BODY_BYTES))).apply(world);

@@ -10,6 +10,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ReplayBacklog;
 import io.reprise.broker.model.spi.consumer.Outcome;
 import io.reprise.broker.model.testing.Samples;
 import io.reprise.broker.model.testing.Seeds;
@@ -196,7 +197,7 @@ class SimulationTest {
         List<Step> steps = List.of(
                 new EndpointSteps.Create("a", EndpointSteps.Type.EXCLUSIVE, "t/>"),
                 new SendSteps.Publish(0, false, List.of(Send.plain(1, 700_000), send(2), send(3), send(4), send(5))),
-                new ReplaySteps.StartReplay("a", 0, 100, 1, Selection.ALL, false),
+                new ReplaySteps.StartReplay("a", 0, 100, 1, Selection.ALL, ReplayBacklog.DISCARD),
                 new ConsumerSteps.Bind(0, "a", Client.Kind.PUSHED, Selection.ALL, 5, 0, false),
                 new TimeSteps.Advance(1_000, false),
                 new TimeSteps.Advance(1_000, false),

@@ -51,6 +51,7 @@ final class StepCatalog {
             new Kind("message actions", 3, ActOnMessage::draw),
             new Kind("dead message queues", 3, EndpointSteps.Retry::draw),
             new Kind("replay", 4, ReplaySteps.StartReplay::draw),
+            new Kind("replay", 1, ReplaySteps.DiscardAsPreviewed::draw),
             new Kind("replay", 1, ReplaySteps.CancelReplay::draw),
             new Kind("replay", 1, ReplaySteps.RefusedReplay::draw),
             new Kind("replay", 2, ConsumedSteps.CreatePoint::draw),

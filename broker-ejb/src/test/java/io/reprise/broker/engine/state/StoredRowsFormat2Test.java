@@ -25,6 +25,9 @@ class StoredRowsFormat2Test {
             "01020303010102000302020001850703010100000207078407000101620080d095ffbc31000000000000000000" + "00" + "0000"
                     + "ac0201";
 
+    /** The same in the row's second format: not joined yet, nothing unconsumed, and 18 waiting messages discarded. */
+    private static final String REPLAY_WITH_OUTCOME = "02" + REPLAY.substring(2) + "ffffffffffffffff7f" + "00" + "12";
+
     @Test
     void readsAndWritesTheRecoveryMarkersOfAcknowledgements() {
         AckBlockCodec codec = new AckBlockCodec(0, new AckBlock.Position(400, TIME), false);
@@ -48,11 +51,17 @@ class StoredRowsFormat2Test {
                         2, 2, 3, 901, List.of(), "", 7, 900, 0, List.of("b"), TIME, ReplayScope.REPLACE),
                 1);
         written.addUnconsumed(new Effect.ReplayUnconsumed(2, 2, 300, 1), 2);
-        assertThat(HEX.formatHex(written.serializeReplay())).isEqualTo(REPLAY);
+        written.addDiscarded(18, 3);
+        assertThat(HEX.formatHex(written.serializeReplay())).isEqualTo(REPLAY_WITH_OUTCOME);
 
         EndpointState read = new EndpointState(2, new SpoolTotals(), (key, change) -> {});
         read.loadTotal(0, new byte[0], HEX.parseHex(REPLAY), 2);
         assertThat(read.unconsumed()).isEqualTo(new UnconsumedCopies(300, 1));
+        assertThat(read.replay().scope().keeps(1))
+                .as("a replay of 1.x replaces the backlog")
+                .isFalse();
+        read.loadTotal(0, new byte[0], HEX.parseHex(REPLAY_WITH_OUTCOME), 3);
+        assertThat(read.outcome()).isEqualTo(written.outcome());
     }
 
     @Test

@@ -12,7 +12,7 @@ import java.util.List;
  * @param topicFilterEnabled whether the log has a topic filter, in which case endpoints may hold messages that were
  *     never logged
  * @param discardedMsgs the removed messages that this replay would not deliver
- * @param keptMsgs the messages that would stay on the endpoint
+ * @param keptMsgs the messages that would stay on the endpoint. Those among them that the replay selects are in {@code matchingMsgs} too
  * @param missingMsgs the messages of a {@link ConsumedPeriod} that are not in the log
  * @param unrecordedBeforeMillis when the record of acknowledgements begins, in Unix milliseconds, if that is after the start of a
  *     {@link ConsumedPeriod}; otherwise 0
@@ -20,6 +20,7 @@ import java.util.List;
  *     point; otherwise empty
  * @param brokenRestorePoints the covered restore points that would no longer be covered after the replay; empty for a client
  * @param replacedMsgs the unconsumed messages of an unfinished replay, which would leave the endpoint because the new replay cancels that one
+ * @param discardThroughMsgId for {@link ReplayBacklog#discardThrough}, which then discards no message that this preview has not counted
  */
 public record ReplayPreview(
         ReplayRange range,
@@ -33,7 +34,8 @@ public record ReplayPreview(
         long unrecordedBeforeMillis,
         String lostWork,
         List<String> brokenRestorePoints,
-        long replacedMsgs) {
+        long replacedMsgs,
+        long discardThroughMsgId) {
 
     /** Whether the start needs {@link ReplayStart#acceptGap} or {@link ConsumedPeriod#acceptGap}. */
     public boolean hasGap() {

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param ratePerSecond the maximum number of messages added to the endpoint per second, 1–1,000,000; 0 for as fast as
  *     they are consumed. It does not limit the newly published messages that follow the range
  * @param selector the message selector that logged messages must match; empty for all
- * @param keepBacklog whether the messages on the endpoint stay, and follow the replayed ones. They are then not replayed
+ * @param backlog what becomes of the messages that wait on the endpoint
  * @param consumed selects by acknowledgement instead of by subscription. The range must then be the whole log, and the backlog kept
  */
 public record ReplayRequest(
@@ -20,18 +20,39 @@ public record ReplayRequest(
         ReplayEnd to,
         int ratePerSecond,
         String selector,
-        boolean keepBacklog,
+        ReplayBacklog backlog,
         Optional<ConsumedPeriod> consumed) {
     public static final int MAX_RATE_PER_SECOND = 1_000_000;
 
-    /** A replay of the messages that were published in a range. */
+    /** See {@link ReplayBacklog#of} for {@code keepBacklog}. */
+    public ReplayRequest(
+            ReplayStart from,
+            ReplayEnd to,
+            int ratePerSecond,
+            String selector,
+            boolean keepBacklog,
+            Optional<ConsumedPeriod> consumed) {
+        this(from, to, ratePerSecond, selector, ReplayBacklog.of(keepBacklog), consumed);
+    }
+
+    /** A replay of the messages that were published in a range. See {@link ReplayBacklog#of} for {@code keepBacklog}. */
     public ReplayRequest(ReplayStart from, ReplayEnd to, int ratePerSecond, String selector, boolean keepBacklog) {
         this(from, to, ratePerSecond, selector, keepBacklog, Optional.empty());
     }
 
-    /** A replay of all messages in the range, which replaces the backlog. */
+    /** A replay of all messages in the range, which deletes no waiting message. */
     public ReplayRequest(ReplayStart from, ReplayEnd to, int ratePerSecond) {
-        this(from, to, ratePerSecond, "", false);
+        this(from, to, ratePerSecond, "", ReplayBacklog.IN_ORDER, Optional.empty());
+    }
+
+    /** Returns this request with another choice for the waiting messages. */
+    public ReplayRequest with(ReplayBacklog waiting) {
+        return new ReplayRequest(from, to, ratePerSecond, selector, waiting, consumed);
+    }
+
+    /** Returns whether the waiting messages follow the range. */
+    public boolean keepBacklog() {
+        return backlog.followsRange();
     }
 
     /** Returns a request to replay from {@code start} to the end of the log, without a rate limit. */

@@ -25,6 +25,9 @@ package io.reprise.broker.model.replay;
  * @param skippedMsgs logged messages that the last replay could not read, whatever their topic, and erased ones of its topics
  * @param deadLetteredMsgs those of {@code replayedAckedMsgs} that were dead-lettered
  * @param discardedMsgs those that were deleted, replaced or moved by an administrator
+ * @param discardedWaitingMsgs messages of the previous backlog that the last replay has deleted, as its {@link ReplayBacklog} asked
+ * @param caughtUp whether the last replay has joined the live messages, and every message published before that has left the endpoint
+ * @param unconsumedMsgs those of these messages, replayed or not, that were dead-lettered, deleted or moved instead of being consumed
  */
 public record ReplayStatus(
         ReplayState state,
@@ -47,4 +50,7 @@ public record ReplayStatus(
         long setAsideMsgs,
         long skippedMsgs,
         long deadLetteredMsgs,
-        long discardedMsgs) {}
+        long discardedMsgs,
+        long discardedWaitingMsgs,
+        boolean caughtUp,
+        long unconsumedMsgs) {}

@@ -115,7 +115,10 @@ class MonitorAndActionTest {
                                 46,
                                 0,
                                 0,
-                                0));
+                                0,
+                                47,
+                                true,
+                                48));
 
         JsonObject queue = server.as("monitor")
                 .get("SEMP/v2/monitor/" + VPN + "/queues/q?select=replay*,lastReplay*")
@@ -127,7 +130,8 @@ class MonitorAndActionTest {
                 'lastReplayCompleteTime':38,'lastReplayFailureTime':39,'lastReplayFailureReason':'REPLAY_CANCELLED',
                 'lastReplayedMsgTxTime':40,'replayCursorMsgId':41,'replayRangeEndMsgId':42,'replayRemainingMsgCount':43,
                 'replayEstimatedEndTime':44,'replayHeldBackMsgCount':45,'replaySetAsideMsgCount':46,\
-                'replaySkippedMsgCount':0,'replayDeadLetteredMsgCount':0,'replayDiscardedMsgCount':0}"""));
+                'replaySkippedMsgCount':0,'replayDeadLetteredMsgCount':0,'replayDiscardedMsgCount':0,\
+                'replayDiscardedWaitingMsgCount':47,'replayCaughtUp':true,'replayUnconsumedMsgCount':48}"""));
     }
 
     @Test

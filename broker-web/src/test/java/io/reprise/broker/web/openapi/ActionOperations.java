@@ -362,7 +362,12 @@ final class ActionOperations {
                 .text("selector", "Replays only the messages that match this message selector.")
                 .flag(
                         "keepBacklog",
-                        "Keeps the waiting messages. The default is true with a selector or a consumed period, and otherwise false.")
+                        "True delivers the waiting messages after the range, and false discards those that it does not select. Without it, they are delivered with the range, in the order of publication.")
+                .number(
+                        "discardThroughMsgId",
+                        "With keepBacklog=false: the value from a dry run, so that no other messages are discarded than it counted.",
+                        0,
+                        Long.MAX_VALUE)
                 .flag("dryRun", "Counts the affected messages without changing anything.")
                 .schema();
     }
@@ -382,7 +387,12 @@ final class ActionOperations {
                 .number("removedMsgCount", "With dryRun: how many would be removed from the endpoint.")
                 .number("removedNotLoggedMsgCount", "With dryRun: how many of these are not in the log.")
                 .number("discardedMsgCount", "With dryRun: how many of the removed ones would not be delivered at all.")
-                .number("keptMsgCount", "With dryRun: how many would stay on the endpoint.")
+                .number(
+                        "discardThroughMsgId",
+                        "With dryRun: the value for the start, which limits it to discarding these.")
+                .number(
+                        "keptMsgCount",
+                        "With dryRun: how many would stay on the endpoint. Those that the replay selects count in matchingMsgCount too.")
                 .flag("replacesReplay", "With dryRun: whether the start would cancel an unfinished replay.")
                 .number(
                         "replacedMsgCount",

@@ -265,7 +265,7 @@ class ReplayIT {
         client.purge("it.previewed");
         publish("it/previewed/a", "p4");
 
-        ModelNode counts = client.startReplay("it.previewed", Map.of("dryRun", true));
+        ModelNode counts = client.startReplay("it.previewed", Map.of("dryRun", true, "keepBacklog", false));
 
         assertThat(counts.get("matchingMsgCount").asLong()).isEqualTo(4);
         assertThat(counts.get("removedMsgCount").asLong()).isEqualTo(1);

@@ -212,17 +212,20 @@ class CliIT {
         String second = cli.rows("queue browse q").get(2).getString("replicationGroupMsgId");
 
         for (String from : List.of("beginning", "1h30m", "PT1H", "-PT1H", "2 days ago")) {
-            assertThat(cli.run("replay start q --dry-run --from", from).ok())
+            assertThat(cli.run("replay start q --dry-run --no-keep-backlog --from", from)
+                            .ok())
                     .contains("deliver 3 messages and remove 4");
         }
-        assertThat(cli.run("replay start q --dry-run --from", second).ok())
+        assertThat(cli.run("replay start q --dry-run --no-keep-backlog --from", second)
+                        .ok())
                 .contains("deliver 1 message", "3 messages now waiting would not be delivered at all");
         assertThat(cli.run("replay start q --dry-run --to", second).ok()).contains("deliver 2 messages");
         assertThat(cli.run("replay start q --from 60").failed(2)).contains("with a unit");
         assertThat(cli.run("log trim --yes --older-than 1M").failed(2)).contains("minutes or months");
-        assertThat(cli.run("replay start q").failed(2)).contains("1 message not in the log would be lost", "--yes");
+        assertThat(cli.run("replay start q --no-keep-backlog").failed(2))
+                .contains("1 message not in the log would be lost", "--yes");
         assertThat(cli.object("replay status q").getInt("replayStartCount")).isZero();
-        cli.run("replay start q --yes").ok();
+        cli.run("replay start q --no-keep-backlog --yes").ok();
         cli.run("replay cancel q").ok();
         assertThat(cli.run("consume q -n 4").ok()).isEqualTo("unlogged\na\nb\nc\n");
 

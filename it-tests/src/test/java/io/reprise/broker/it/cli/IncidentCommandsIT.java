@@ -160,7 +160,7 @@ class IncidentCommandsIT {
         cli.pipe("a\nb", "publish -q q").ok();
         cli.run("log create").ok();
         cli.run("publish -q q logged").ok();
-        cli.run("replay start q --wait --yes").ok();
+        cli.run("replay start q --no-keep-backlog --wait --yes").ok();
 
         assertThat(cli.run("queue show q").ok()).containsPattern("Messages: +3");
         assertThat(cli.run("queue delete q").failed(2)).contains("and its 3 messages.");

@@ -149,7 +149,7 @@ class ErasureKillIT {
         }
         clients.publishThroughEveryProtocol(PLACES);
         broker.awaitDrained("failing", WAIT);
-        broker.startReplay("aside", Map.of());
+        broker.startReplay("aside", Map.of("keepBacklog", false));
         // Leaves the first messages in flight.
         String consumers = "rest/v1/default/QUEUE/backlog/consumers";
         String id = assertOk(api.json("POST", consumers, "{}")).json().getString("consumerId");

@@ -151,12 +151,16 @@ abstract class ReleasedDataTest {
                 .toList();
         assertThat(replay.status(caller, QUEUE, "replay"))
                 .returns(ReplayState.ACTIVE, ReplayStatus::state)
-                .returns(1L, ReplayStatus::heldBackMsgs);
+                .returns(1L, ReplayStatus::heldBackMsgs)
+                .returns(false, ReplayStatus::caughtUp);
 
         List<Delivery> replayed = drain("replay", remaining.size());
 
         assertThat(replayed).map(each -> text(each.message())).isEqualTo(remaining);
         await().until(() -> replay.status(caller, QUEUE, "replay").state() == ReplayState.COMPLETE);
+        assertThat(replay.status(caller, QUEUE, "replay"))
+                .returns(true, ReplayStatus::caughtUp)
+                .returns(0L, ReplayStatus::discardedWaitingMsgs);
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -25,10 +26,11 @@ import picocli.CommandLine.Parameters;
 @Command(name = "replay", description = "Deliver logged messages to a queue again.")
 public record ReplayCommands(Session session) {
     private static final long REFRESH_MILLIS = 200;
+    private static final Set<String> READING = Set.of("initializing", "active");
 
     @Command(
             description =
-                    "Start a replay. On a terminal it shows the counts and asks. A script needs --yes only to replace a backlog.")
+                    "Start a replay. On a terminal it shows the counts and asks. A script needs --yes only with --no-keep-backlog.")
     void start(
             @Parameters(paramLabel = "QUEUE") String queue,
             @Option(
@@ -48,16 +50,14 @@ public record ReplayCommands(Session session) {
                             description = "Replay at most N messages per second.")
                     @Nullable
                     Integer rate,
-            @Option(
-                            names = "--selector",
-                            paramLabel = "SELECTOR",
-                            description = "Replay only the matching messages. Implies --keep-backlog.")
+            @Option(names = "--selector", paramLabel = "SELECTOR", description = "Replay only the matching messages.")
                     @Nullable
                     String selector,
             @Option(
                             names = "--keep-backlog",
                             negatable = true,
-                            description = "Keep the waiting messages, and deliver them after the replayed ones.")
+                            description =
+                                    "Deliver the waiting messages after the replayed ones, instead of in the order of publication. --no-keep-backlog discards those that the replay does not select.")
                     @Nullable
                     Boolean keepBacklog,
             @Option(names = "--dry-run", description = "Only count what the replay would do.") boolean dryRun,
@@ -94,10 +94,16 @@ public record ReplayCommands(Session session) {
                     .note("Warning: this cancels the unfinished replay to " + queue + ", and removes "
                             + Fields.messages(plan, "replacedMsgCount") + " of it that nobody has consumed.");
         }
+        if (Boolean.FALSE.equals(keepBacklog)) {
+            request.put("discardThroughMsgId", Fields.number(plan, "discardThroughMsgId"));
+        }
         JsonObject started = session.semp().action(Semp.queue(queue) + "/startReplay", request);
         LogCommands.noteTrim(session, started);
         if (wait) {
-            JsonObject end = awaitEnd(queue, Fields.number(plan, "matchingMsgCount"));
+            JsonObject end = await(
+                    queue,
+                    Fields.number(plan, "matchingMsgCount"),
+                    state -> !READING.contains(Fields.text(state, "replayState")));
             session.print(end, "Replayed " + Fields.messages(end, "replayedTxMsgCount") + " to " + queue + ".");
             warnOfDeadLetters(end);
         } else {
@@ -140,13 +146,19 @@ public record ReplayCommands(Session session) {
         return (Fields.text(plan, "summary") + " " + Fields.text(plan, "topicFilterRemark")).strip();
     }
 
-    private JsonObject awaitEnd(String queue, long total) throws InterruptedException {
+    /** Follows the last replay until it is done, and throws if it fails or is replaced. */
+    private JsonObject await(String queue, long total, Predicate<JsonObject> isDone) throws InterruptedException {
         JsonObject state = state(queue);
         long replay = Fields.number(state, "replayStartCount");
+        if (replay == 0) {
+            throw ExitCode.FAILED.failure("Queue " + queue + " has had no replay.");
+        }
         boolean warned = false;
-        while (Set.of("initializing", "active").contains(Fields.text(state, "replayState"))) {
+        while (!isDone.test(state) && !Fields.text(state, "replayState").equals("failed")) {
             long added = Fields.number(state, "replayedTxMsgCount");
-            session.terminal().progress(added, total, added + " of " + total + " messages");
+            if (total > 0) {
+                session.terminal().progress(added, total, added + " of " + total + " messages");
+            }
             Thread.sleep(REFRESH_MILLIS);
             state = state(queue);
             if (Fields.number(state, "replayStartCount") != replay) {
@@ -157,8 +169,8 @@ public record ReplayCommands(Session session) {
                     && Fields.number(state, "replayedTxMsgCount") == added
                     && Fields.number(state, "bindCount") == 0) {
                 session.terminal()
-                        .note("Queue " + queue
-                                + " has no consumer. A replay of more than 1,000 messages needs one to finish.");
+                        .note("Queue " + queue + " has no consumer."
+                                + (total > 0 ? " A replay of more than 1,000 messages needs one to finish." : ""));
                 warned = true;
             }
         }
@@ -178,8 +190,8 @@ public record ReplayCommands(Session session) {
         }
         if (Fields.text(state, "replayState").equals("pending-complete")) {
             session.terminal()
-                    .note("Not all are consumed yet. For their outcome, run: "
-                            + session.suggest("replay status").on(queue));
+                    .note("Not all are consumed yet. To wait for that, run: "
+                            + session.suggest("replay wait").on(queue));
         }
     }
 
@@ -196,6 +208,28 @@ public record ReplayCommands(Session session) {
         return session.semp().monitor(Semp.queue(queue) + "?select=queueName,bindCount,replay*,lastReplay*");
     }
 
+    @Command(
+            name = "wait",
+            description =
+                    "Wait until the consumers have caught up with a queue's last replay, and with the messages published during it. Fails if any of these was not consumed.")
+    void awaitCaughtUp(@Parameters(paramLabel = "QUEUE") String queue) throws InterruptedException {
+        JsonObject end = await(queue, 0, state -> state.getBoolean("replayCaughtUp"));
+        long missed = Fields.number(end, "replayUnconsumedMsgCount");
+        long skipped = Fields.number(end, "replaySkippedMsgCount");
+        if (missed > 0) {
+            throw ExitCode.FAILED.failure(
+                    "The consumers of " + queue + " missed " + Fields.messages(end, "replayUnconsumedMsgCount")
+                            + ", dead-lettered or deleted instead. To list dead letters, run: "
+                            + session.suggest("dead list").on(queue));
+        }
+        if (skipped > 0) {
+            session.terminal()
+                    .note("Warning: the replay skipped " + Fields.messages(end, "replaySkippedMsgCount")
+                            + " as erased or damaged.");
+        }
+        session.print(end, "The consumers of " + queue + " have caught up.");
+    }
+
     @Command(description = "Show the last replay of a queue, or of every queue that has had one.")
     void status(@Parameters(arity = "0..1", paramLabel = "QUEUE") @Nullable String queue) {
         Table table = new Table()
@@ -205,8 +239,12 @@ public record ReplayCommands(Session session) {
                 .column("REPLAYED", "replayedTxMsgCount")
                 .column("ACKNOWLEDGED", ReplayCommands::acknowledged)
                 .column("DEAD-LETTERED", "replayDeadLetteredMsgCount")
-                .column("DISCARDED", "replayDiscardedMsgCount")
+                .column(
+                        "DISCARDED",
+                        row -> Long.toString(Fields.number(row, "replayDiscardedMsgCount")
+                                + Fields.number(row, "replayDiscardedWaitingMsgCount")))
                 .column("REMAINING", "replayRemainingMsgCount")
+                .column("CAUGHT UP", row -> row.getBoolean("replayCaughtUp", false) ? "yes" : "no")
                 .column(
                         "FAILURE",
                         row -> Fields.text(row, "replayState").equals("failed")

@@ -101,6 +101,9 @@ public final class ReplayDecider {
                 state.lastMsgId(), Math.max(plan.fromMsgId(), state.log().trimmedThroughMsgId()));
         int generation = endpointState.lastGeneration() + 1;
         ReplayScope scope = new StartingRoutes(core).fix(plan, endpoint);
+        if (!scope.keeps(endpointState.lastPublishedMsgId())) {
+            scope = scope.discardingThrough(Long.MAX_VALUE); // There is nothing to merge.
+        }
         boolean movable = plan.startMsgId().isEmpty() && scope.consumed() == null;
         draft.addEffect(new ReplayStarted(
                 endpointState.id(),
@@ -259,7 +262,7 @@ public final class ReplayDecider {
         boolean isDone = cursorMsgId >= replay.throughMsgId();
         boolean isLastValue = copies.endpoint.settings().isLastValueQueue();
         if (isLastValue) {
-            keepNewest(endpointState, isDone, copies, draft);
+            keepNewest(endpointState, isDone, cursorMsgId, copies, draft);
         }
         if (cursorMsgId > replay.cursorMsgId() || copies.count() > 0 || isDone) {
             draft.addReplayBatch(copies.toEffect(endpointState.id(), replay.generation(), cursorMsgId));
@@ -280,16 +283,24 @@ public final class ReplayDecider {
             return;
         }
         draft.addEffect(new ReplayJoined(endpointId, generation));
-        if (!hasCopies) {
+        if (!hasCopies && !ReplayDiscard.isPending(endpointState)) {
+            ReplayDiscard.countDropped(endpointState, draft);
             draft.addEffect(new ReplayEnded(endpointId, generation, ReplayFailure.NONE, draft.timeMillis()));
         }
     }
 
-    /** Keeps the newest of a last-value queue's new and old copies and, at the join, postponed messages. */
-    private static void keepNewest(EndpointState endpointState, boolean joins, Copies copies, Draft draft) {
+    /** Keeps the newest of a last-value queue's new and old copies, merged message and, at the join, postponed messages. */
+    private static void keepNewest(
+            EndpointState endpointState, boolean joins, long cursorMsgId, Copies copies, Draft draft) {
         boolean hasNewerPostponed = joins && endpointState.postponedMessages() > 0;
-        copies.keepLast(hasNewerPostponed ? 0 : 1);
-        if (hasNewerPostponed || copies.count() > 0) {
+        boolean hasNewerMerged = LastValues.mergeWaiting(
+                endpointState,
+                hasNewerPostponed ? Long.MAX_VALUE : copies.lastMsgId(),
+                joins ? Long.MAX_VALUE : cursorMsgId,
+                draft);
+        boolean hasNewer = hasNewerPostponed || hasNewerMerged;
+        copies.keepLast(hasNewer ? 0 : 1);
+        if (hasNewer || copies.count() > 0) {
             endpointState.forEach(endpointState.replay().generation(), (lane, msgId) -> {
                 AckRef ref =
                         new AckRef(endpointState.id(), endpointState.replay().generation(), msgId, (int)
@@ -400,6 +411,11 @@ public final class ReplayDecider {
             return copies.size();
         }
 
+        /** Returns the id of the last copy, or 0. */
+        long lastMsgId() {
+            return cursor(0);
+        }
+
         /** Counts the erased messages that the cursor passes. A later batch has the others again. */
         void countErased(long cursorMsgId) {
             List<Long> passed =
@@ -494,7 +510,7 @@ public final class ReplayDecider {
         if (endpointState == null
                 || !sameReplay
                 || !stateAllows
-                || complete && remainingCopies(endpointState, draft) > 0) {
+                || complete && (remainingCopies(endpointState, draft) > 0 || ReplayDiscard.isPending(endpointState))) {
             end.settle(new Rejected(ErrorCode.REPLAY_NOT_RUNNING, "no matching replay is running"));
             return true;
         }
@@ -512,6 +528,9 @@ public final class ReplayDecider {
                 && endpoint != null
                 && endpoint.settings().isLastValueQueue()) {
             keepNewestOfAll(endpointState, draft);
+        }
+        if (failure == ReplayFailure.NONE) {
+            ReplayDiscard.countDropped(endpointState, draft);
         }
         draft.addEffect(
                 new ReplayEnded(endpointState.id(), endpointState.replay().generation(), failure, draft.timeMillis()));

@@ -87,21 +87,30 @@ final class ReplayFeeder {
 
     /** The state of the replay and its endpoint, read between two commits. */
     private record FeederState(
-            EndpointReplay replay, long copies, long sizeBytes, long trimmedThroughMsgId, boolean joinWaits) {
-        static final FeederState NONE = new FeederState(EndpointReplay.NONE, 0, 0, 0, false);
+            EndpointReplay replay,
+            long copies,
+            long merged,
+            long sizeBytes,
+            long trimmedThroughMsgId,
+            boolean joinWaits,
+            boolean discards) {
+        static final FeederState NONE = new FeederState(EndpointReplay.NONE, 0, 0, 0, 0, false, false);
     }
 
     /**
      * What is read once for each replay.
      *
      * @param waitingRoots the originals of the set-aside messages that have a new id
+     * @param mergedRoots those of them that the replay merges, in place of their originals
      */
-    private record Selected(int generation, ReplaySelection selection, Roaring64Bitmap waitingRoots) {
+    private record Selected(
+            int generation, ReplaySelection selection, Roaring64Bitmap waitingRoots, Roaring64Bitmap mergedRoots) {
 
         Stream<MessageSlot> among(List<MessageSlot> slots) {
             // A set-aside backlog never grows, so a copy cannot share its id with a kept message.
             Set<Long> waiting = selection.needsBacklog() ? selection.inBacklog(slots) : Set.of();
             return slots.stream()
+                    .filter(slot -> !mergedRoots.contains(slot.msgId()))
                     .filter(slot -> selection.selects(slot, waiting, waitingRoots.contains(slot.msgId())))
                     .map(selection::withPartitionKey);
         }
@@ -130,6 +139,10 @@ final class ReplayFeeder {
         FeederState feederState = readState();
         EndpointReplay replay = feederState.replay();
         if (replay.state() == ReplayState.PENDING_COMPLETE && feederState.copies() == 0) {
+            if (feederState.discards()) {
+                new ReplayDiscard(core, endpointId, replay.generation()).removeBatch();
+                return true;
+            }
             new ReplayDecider(core)
                     .end(endpointId, replay.generation(), ReplayFailure.NONE)
                     .await();
@@ -236,9 +249,11 @@ final class ReplayFeeder {
                 .map((EndpointState endpointState) -> new FeederState(
                         endpointState.replay(),
                         endpointState.replayedMessages(),
+                        endpointState.mergedMessages(),
                         endpointState.sizeBytes(),
                         state.log().trimmedThroughMsgId(),
-                        joinWaits(endpointState)))
+                        joinWaits(endpointState),
+                        ReplayDiscard.isPending(endpointState)))
                 .orElse(FeederState.NONE));
         if (current.replay().generation() != last.replay().generation()) {
             rateLimiter = new ReplayRateLimiter(current.replay());
@@ -246,7 +261,9 @@ final class ReplayFeeder {
             refusedBytes = 0;
             redoSource = null;
         }
-        if (current.replay() != last.replay() || current.copies() != last.copies()) {
+        if (current.replay() != last.replay()
+                || current.copies() != last.copies()
+                || current.merged() != last.merged()) {
             progressMillis = clock.millis();
         }
         last = current;
@@ -401,8 +418,11 @@ final class ReplayFeeder {
         // A recovery has deleted the retried messages that it redoes.
         Redo redo = replay.scope().redo();
         Roaring64Bitmap roots = selection.needsBacklog() && (redo == null || !redo.isRecovery())
-                ? new BacklogScan(core, endpointId).setAsideRoots()
+                ? new BacklogScan(core, endpointId).setAsideRoots(msgId -> true)
                 : new Roaring64Bitmap();
-        return new Selected(replay.generation(), selection, roots);
+        Roaring64Bitmap merged = replay.scope().merges()
+                ? new BacklogScan(core, endpointId).setAsideRoots(replay.scope()::keeps)
+                : new Roaring64Bitmap();
+        return new Selected(replay.generation(), selection, roots, merged);
     }
 }

@@ -107,14 +107,17 @@ public record ReplayLocator(
                     ErrorCode.INVALID_PARAMETER,
                     "keepBacklog of " + description,
                     true,
-                    "false, because a queue with maxMsgSpoolUsage=0 holds only one message");
+                    "false or no value, because a queue with maxMsgSpoolUsage=0 holds only one message");
         }
         String selector = request.selector().strip();
         if (!selector.isEmpty()) {
             SelectorParser.requireStorableLength(selector);
             Selector.compile(selector);
         }
-        return new ReplayScope(selector, request.keepBacklog());
+        ReplayScope scope = new ReplayScope(selector, request.keepBacklog());
+        return request.keepBacklog()
+                ? scope
+                : scope.discardingThrough(request.backlog().discardThroughMsgId());
     }
 
     private void requireValid(String description, ReplayRequest request, ConsumedPeriod period) {

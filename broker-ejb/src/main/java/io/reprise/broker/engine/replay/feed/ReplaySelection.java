@@ -38,7 +38,7 @@ public final class ReplaySelection {
     private final Diverts diverts;
     private final @Nullable LongPredicate consumed;
     private final boolean hasDatedDiverts;
-    private final boolean keepsBacklog;
+    private final ReplayScope scope;
     /** A routing table with a single endpoint, so that matching time does not depend on the number of filters. */
     private final RoutingTable filters = new RoutingTable();
 
@@ -62,7 +62,7 @@ public final class ReplaySelection {
         }
         this.diverts = new Diverts(routes);
         this.hasDatedDiverts = routes.diverts().stream().anyMatch(divert -> divert.sinceMillis() != 0);
-        this.keepsBacklog = scope.keepsBacklog();
+        this.scope = scope;
         this.core = core;
         this.endpoint = endpoint;
         this.filters.addTopicEndpoint(ENDPOINT_ID, filters);
@@ -81,7 +81,7 @@ public final class ReplaySelection {
 
     /** Returns whether {@link #selects} depends on what the endpoint's backlog holds. */
     boolean needsBacklog() {
-        return keepsBacklog || hasDatedDiverts;
+        return scope.keepsBacklog() || hasDatedDiverts;
     }
 
     /**
@@ -92,7 +92,7 @@ public final class ReplaySelection {
      */
     public boolean selects(MessageSlot slot, Set<Long> inBacklog, boolean isRetried) {
         boolean isWaiting = isRetried || inBacklog.contains(slot.msgId());
-        if (keepsBacklog && isWaiting) {
+        if (scope.keepsBacklog() && isWaiting) {
             return false;
         }
         TopicName topic = TopicName.of(slot.topic());

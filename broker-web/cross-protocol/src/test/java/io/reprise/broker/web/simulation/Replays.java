@@ -2,6 +2,7 @@ package io.reprise.broker.web.simulation;
 
 import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.model.replay.LoggedMessage;
+import io.reprise.broker.model.replay.ReplayBacklog;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRange;
@@ -57,7 +58,8 @@ final class Replays {
                 new ReplayEnd.WholeLog(),
                 dice.pick(0, 100, 200),
                 dice.pick("", "", "", Vpn.SELECTOR),
-                dice.percent(25));
+                dice.pick(ReplayBacklog.IN_ORDER, ReplayBacklog.IN_ORDER, ReplayBacklog.KEEP, ReplayBacklog.DISCARD),
+                Optional.empty());
         Prediction prediction = new Prediction();
         prediction.startCount = vpn.replayStatus(endpoint).startCount() + 1;
         long oldestId = oldestLoggedId();
@@ -71,7 +73,7 @@ final class Replays {
         // The quota may have trimmed the log since the dry run, and an MQTT session may have lost its subscription.
         if (range.firstMsgId() == preview.range().firstMsgId() && previewed.equals(vpn.endpoint(endpoint))) {
             prediction.discardsLeft = preview.discardedMsgs();
-            prediction.matchingMsgs = request.keepBacklog() ? 0 : preview.matchingMsgs();
+            prediction.matchingMsgs = request.backlog().equals(ReplayBacklog.DISCARD) ? preview.matchingMsgs() : 0;
             prediction.firstMsgId = Math.max(oldestId, range.firstMsgId());
             unchecked.put(endpoint, prediction);
         }

@@ -28,6 +28,9 @@ import io.reprise.broker.model.replay.ReplayStatus;
  * @param replaySkippedMsgCount messages that the last replay skipped: erased ones of its topics, and damaged ones of any topic
  * @param replayDeadLetteredMsgCount messages of the last replay that were dead-lettered
  * @param replayDiscardedMsgCount messages of the last replay that were deleted, replaced or moved instead of being consumed
+ * @param replayDiscardedWaitingMsgCount waiting messages that the last replay has deleted, because of {@code keepBacklog=false}
+ * @param replayCaughtUp whether every message that was published before the last replay joined the live messages has left the endpoint
+ * @param replayUnconsumedMsgCount those of these messages that were dead-lettered, deleted or moved instead of being consumed
  */
 public record EndpointReplayStatistics(
         String replayState,
@@ -50,7 +53,10 @@ public record EndpointReplayStatistics(
         long replaySetAsideMsgCount,
         long replaySkippedMsgCount,
         long replayDeadLetteredMsgCount,
-        long replayDiscardedMsgCount) {
+        long replayDiscardedMsgCount,
+        long replayDiscardedWaitingMsgCount,
+        boolean replayCaughtUp,
+        long replayUnconsumedMsgCount) {
     private static final long MILLIS_PER_SECOND = 1_000;
 
     static EndpointReplayStatistics of(ReplayStatus status) {
@@ -75,6 +81,9 @@ public record EndpointReplayStatistics(
                 status.setAsideMsgs(),
                 status.skippedMsgs(),
                 status.deadLetteredMsgs(),
-                status.discardedMsgs());
+                status.discardedMsgs(),
+                status.discardedWaitingMsgs(),
+                status.caughtUp(),
+                status.unconsumedMsgs());
     }
 }

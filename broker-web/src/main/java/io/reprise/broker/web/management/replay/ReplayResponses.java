@@ -14,8 +14,7 @@ import java.util.Map;
 final class ReplayResponses {
     private static final String TOPIC_FILTER_REMARK =
             "The replay log holds only messages that matched its topic filter when they were "
-                    + "published. Other messages are not replayed, even if they are on the endpoint; "
-                    + "removedNotLoggedMsgCount counts those.";
+                    + "published. Other messages are not replayed.";
 
     private ReplayResponses() {}
 
@@ -38,6 +37,7 @@ final class ReplayResponses {
         result.put("removedMsgCount", preview.removedMsgs());
         result.put("removedNotLoggedMsgCount", preview.removedNotLoggedMsgs());
         result.put("discardedMsgCount", preview.discardedMsgs());
+        result.put("discardThroughMsgId", preview.discardThroughMsgId());
         result.put("replacesReplay", running.state().isRunning());
         result.put("replacedMsgCount", preview.replacedMsgs());
         result.put("keptMsgCount", preview.keptMsgs());

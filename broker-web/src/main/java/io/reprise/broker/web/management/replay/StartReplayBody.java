@@ -3,6 +3,7 @@ package io.reprise.broker.web.management.replay;
 import io.reprise.broker.model.management.ReplayLogView;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ConsumedPeriod;
+import io.reprise.broker.model.replay.ReplayBacklog;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
@@ -25,6 +26,7 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
     private static final String DRY_RUN = "dryRun";
     private static final String SELECTOR = "selector";
     private static final String KEEP_BACKLOG = "keepBacklog";
+    private static final String DISCARD_THROUGH = "discardThroughMsgId";
     private static final String CONSUMED_AFTER = "consumedAfter";
     private static final String CONSUMED_BEFORE = "consumedBefore";
     private static final String ACCEPT_GAP = "acceptGap";
@@ -40,6 +42,7 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
             DRY_RUN,
             SELECTOR,
             KEEP_BACKLOG,
+            DISCARD_THROUGH,
             CONSUMED_AFTER,
             CONSUMED_BEFORE,
             ACCEPT_GAP,
@@ -58,14 +61,13 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
         rejectEndBeforeStart(fields, from, toTime);
         String selector = fields.text(SELECTOR, "a message selector").orElse("");
         Optional<ConsumedPeriod> consumed = consumed(fields, clock);
-        // A replay of a few messages must not discard all others unless the caller asks for that.
-        boolean keepBacklog = fields.flag(KEEP_BACKLOG).orElse(!selector.isBlank() || consumed.isPresent());
+        ReplayBacklog backlog = backlog(fields, consumed.isPresent() ? ReplayBacklog.KEEP : ReplayBacklog.IN_ORDER);
         ReplayRequest request = new ReplayRequest(
                 start(from, after, consumed.isEmpty() && fields.flag(ACCEPT_GAP).orElse(false)),
                 end(toTime, toMsg),
                 rate(fields),
                 selector,
-                keepBacklog,
+                backlog,
                 consumed);
         boolean dryRun = fields.flag(DRY_RUN).orElse(false);
         Optional<String> logName = fields.text(LOG_NAME, "the name of the VPN's replay log");
@@ -85,7 +87,7 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
                         request.to(),
                         request.ratePerSecond(),
                         request.selector(),
-                        request.keepBacklog(),
+                        request.backlog(),
                         request.consumed()),
                 dryRun,
                 logName);
@@ -109,6 +111,16 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
                             "only with " + CONSUMED_AFTER + ", " + CONSUMED_BEFORE + " or " + RESTORE_POINT);
         }
         return Optional.empty();
+    }
+
+    private static ReplayBacklog backlog(JsonFields fields, ReplayBacklog byDefault) {
+        ReplayBacklog backlog = fields.flag(KEEP_BACKLOG).map(ReplayBacklog::of).orElse(byDefault);
+        Optional<Long> through = fields.number(DISCARD_THROUGH, 0, Long.MAX_VALUE);
+        if (through.isPresent() && !backlog.equals(ReplayBacklog.DISCARD)) {
+            fields.problems()
+                    .addInvalid(DISCARD_THROUGH, through.get().toString(), "only with " + KEEP_BACKLOG + "=false");
+        }
+        return through.map(ReplayBacklog::discardThrough).orElse(backlog);
     }
 
     private static int rate(JsonFields fields) {

@@ -163,6 +163,7 @@ class ReplayActionsTest {
             value = {
                 "{'consumedAfter':'-PT0S','fromTime':'-PT0S'} | fromTime",
                 "{'consumedAfter':'-PT0S','keepBacklog':false} | keepBacklog",
+                "{'discardThroughMsgId':5} | only with keepBacklog=false",
                 "{'consumedAfter':'-PT1M','consumedBefore':'-PT2M'} | consumedBefore",
                 "{'consumedAfter':1800000000} | future",
                 "{'consumedAfter':''} | consumedAfter",
@@ -289,8 +290,30 @@ class ReplayActionsTest {
     }
 
     @Test
-    void dryRunReturnsCountsAndStartsNoReplay() {
+    void byDefaultAReplayRemovesNothing() {
         TestResponse answer = putAction("admin", QUEUE + "/startReplay", "{'dryRun':true}");
+
+        assertThat(answer.data().getString("summary"))
+                .isEqualTo("The replay would deliver 7 messages and keep 10 messages on the queue.");
+    }
+
+    @Test
+    void aDiscardIsLimitedToTheIdFromItsDryRun() {
+        long through = putAction("admin", QUEUE + "/startReplay", "{'dryRun':true,'keepBacklog':false}")
+                .data()
+                .getInt("discardThroughMsgId");
+
+        TestResponse fewer = putAction(
+                "admin",
+                QUEUE + "/startReplay",
+                "{'dryRun':true,'keepBacklog':false,'discardThroughMsgId':" + (through - 1) + "}");
+
+        assertThat(fewer.data().getInt("discardedMsgCount")).isEqualTo(2);
+    }
+
+    @Test
+    void dryRunReturnsCountsAndStartsNoReplay() {
+        TestResponse answer = putAction("admin", QUEUE + "/startReplay", "{'dryRun':true,'keepBacklog':false}");
 
         assertThat(acceptedActions()).containsExactly("preview queue a/b");
         assertThat(answer.data().getBoolean("dryRun")).isTrue();
@@ -314,9 +337,7 @@ class ReplayActionsTest {
         TestResponse answer = putAction("admin", QUEUE + "/startReplay", "{'dryRun':true}");
 
         assertThat(answer.data().getBoolean("topicFilterEnabled")).isTrue();
-        assertThat(answer.data().getString("topicFilterRemark"))
-                .contains("not replayed")
-                .contains("removedNotLoggedMsgCount");
+        assertThat(answer.data().getString("topicFilterRemark")).contains("not replayed");
     }
 
     @ParameterizedTest

@@ -1,0 +1,63 @@
+package io.reprise.broker.cli.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.cli.MockBroker;
+import java.util.Iterator;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class ReplayCommandsTest {
+    @RegisterExtension
+    private final MockBroker broker = new MockBroker();
+
+    private static String state(String state, boolean caughtUp, int unconsumed) {
+        return "{\"data\": {\"replayStartCount\": 1, \"replayState\": \"" + state + "\", \"replayCaughtUp\": "
+                + caughtUp + ", \"replayUnconsumedMsgCount\": " + unconsumed
+                + ", \"lastReplayFailureReason\": \"REPLAY_CANCELLED\"}}";
+    }
+
+    private void answer(String... bodies) {
+        Iterator<String> next = List.of(bodies).iterator();
+        broker.answer("/", 200, request -> next.next());
+    }
+
+    @Test
+    void aDiscardIsLimitedToWhatTheDryRunCounted() {
+        answer("{\"data\": {\"removedMsgCount\": 18, \"discardThroughMsgId\": 77}}", "{\"data\": {}}");
+
+        broker.run(0, "replay start q --no-keep-backlog --yes");
+
+        assertThat(broker.requests().get(1).body()).contains("\"keepBacklog\":false", "\"discardThroughMsgId\":77");
+    }
+
+    @Test
+    void waitGoesOnAfterTheReplayIsComplete() {
+        answer(state("complete", false, 0), state("complete", true, 0));
+
+        assertThat(broker.run(0, "replay wait q")).contains("have caught up");
+        assertThat(broker.requests()).hasSize(2);
+    }
+
+    @Test
+    void waitFailsIfAMessageWasNotConsumed() {
+        answer(state("complete", true, 2));
+
+        assertThat(broker.run(1, "replay wait q")).contains("missed 2 messages", "dead list");
+    }
+
+    @Test
+    void waitFailsWithTheReplay() {
+        answer(state("failed", false, 0));
+
+        assertThat(broker.run(1, "replay wait q")).contains("REPLAY_CANCELLED");
+    }
+
+    @Test
+    void waitFailsWithoutAReplay() {
+        answer("{\"data\": {\"replayStartCount\": 0, \"replayState\": \"n/a\"}}");
+
+        assertThat(broker.run(1, "replay wait q")).contains("has had no replay");
+    }
+}

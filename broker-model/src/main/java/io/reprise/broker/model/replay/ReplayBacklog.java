@@ -1,0 +1,42 @@
+package io.reprise.broker.model.replay;
+
+import io.reprise.broker.model.error.BrokerException;
+import io.reprise.broker.model.error.ErrorCode;
+
+/**
+ * What a replay does with the messages that wait on its endpoint when it starts; see docs/replay.md.
+ *
+ * @param followsRange whether they all wait until the range has been added. Those in the range are then not replayed
+ * @param discardThroughMsgId those up to this id are deleted unless the replay delivers them; 0 for none
+ */
+public record ReplayBacklog(boolean followsRange, long discardThroughMsgId) {
+    /** The default. The waiting messages and the range are delivered in the order of publication, each message once. */
+    public static final ReplayBacklog IN_ORDER = new ReplayBacklog(false, 0);
+
+    /** The waiting messages follow the range, as with {@code keepBacklog=true}. */
+    public static final ReplayBacklog KEEP = new ReplayBacklog(true, 0);
+
+    /** The range replaces all waiting messages, as with {@code keepBacklog=false}. */
+    public static final ReplayBacklog DISCARD = new ReplayBacklog(false, Long.MAX_VALUE);
+
+    /** Throws {@code INVALID_PARAMETER} for a negative id, or for an id together with {@code followsRange}. */
+    public ReplayBacklog {
+        if (discardThroughMsgId < 0 || (followsRange && discardThroughMsgId != 0)) {
+            throw BrokerException.refused(
+                    ErrorCode.INVALID_PARAMETER,
+                    "discardThroughMsgId of a replay",
+                    discardThroughMsgId,
+                    followsRange ? "0, because the backlog is kept" : "0 or a message id");
+        }
+    }
+
+    /** Returns the equivalent of the option {@code keepBacklog}. */
+    public static ReplayBacklog of(boolean keepBacklog) {
+        return keepBacklog ? KEEP : DISCARD;
+    }
+
+    /** Discards no more than a preview has counted, given its {@link ReplayPreview#discardThroughMsgId}. Later messages stay in order. */
+    public static ReplayBacklog discardThrough(long msgId) {
+        return new ReplayBacklog(false, msgId);
+    }
+}
