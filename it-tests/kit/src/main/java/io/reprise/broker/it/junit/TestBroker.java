@@ -105,6 +105,14 @@ public final class TestBroker {
     }
 
     /**
+     * Waits until the consumers have caught up with a queue's last replay, and with the messages published during it. Throws if the replay
+     * fails, or if any of these messages was dead-lettered or deleted instead.
+     */
+    public void awaitCaughtUp(String queue) {
+        driver.awaitCaughtUp(queue, DEFAULT_TIMEOUT);
+    }
+
+    /**
      * Waits until the consumers have finished their open messages, and names that position. It replaces a point of the same name. The VPN
      * needs a replay log.
      */

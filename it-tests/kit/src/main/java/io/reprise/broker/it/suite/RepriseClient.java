@@ -307,6 +307,14 @@ public final class RepriseClient {
                 .until(() -> REPLAYED_STATES.contains(text(statistics(queue), "replayState")));
     }
 
+    /** Waits until everything that was published before the last replay joined the live messages has left the queue. Fails on timeout. */
+    public void awaitCaughtUp(String queue, Duration timeout) {
+        Awaitility.await("the consumers of queue " + queue + " to catch up")
+                .atMost(timeout)
+                .pollInterval(POLL_INTERVAL)
+                .until(() -> text(statistics(queue), "replayCaughtUp").equals("true"));
+    }
+
     private static String text(Map<String, ModelNode> statistics, String name) {
         ModelNode value = statistics.get(name);
         return value == null ? "" : value.asString();

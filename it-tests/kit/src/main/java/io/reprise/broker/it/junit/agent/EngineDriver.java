@@ -29,6 +29,8 @@ import io.reprise.broker.model.replay.RecoveryState;
 import io.reprise.broker.model.replay.RecoveryStatus;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.replay.ReplayState;
+import io.reprise.broker.model.replay.ReplayStatus;
 import io.reprise.broker.model.replay.RestorePointRequest;
 import io.reprise.broker.model.replay.RestorePoints;
 import io.reprise.broker.model.spi.BrokerSpi;
@@ -53,6 +55,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -207,6 +210,18 @@ public final class EngineDriver implements BrokerDriver {
     @Override
     public void startReplay(String queue, Instant from) {
         broker.replay().start(KIT, EndpointKind.QUEUE, queue, ReplayRequest.from(new ReplayStart.FromTime(from)));
+    }
+
+    @Override
+    public void awaitCaughtUp(String queue, Duration timeout) {
+        Supplier<ReplayStatus> status = () -> broker.replay().status(KIT, EndpointKind.QUEUE, queue);
+        Polling.until(timeout, () -> status.get().caughtUp() || status.get().state() == ReplayState.FAILED);
+        ReplayStatus last = status.get();
+        if (!last.caughtUp() || last.unconsumedMsgs() > 0) {
+            throw new IllegalStateException("The consumers of queue " + queue + " have not caught up. Its replay is "
+                    + last.state().sempName() + ". Messages dead-lettered or deleted: " + last.unconsumedMsgs() + ".\n"
+                    + explainBacklogs());
+        }
     }
 
     @Override

@@ -36,6 +36,8 @@ public interface BrokerDriver {
 
     void startReplay(String queue, Instant from);
 
+    void awaitCaughtUp(String queue, Duration timeout);
+
     /** Pauses all durable endpoints, waits until their transactions have ended, and returns the id of the pause. */
     String pauseDelivery(Duration timeout);
 
