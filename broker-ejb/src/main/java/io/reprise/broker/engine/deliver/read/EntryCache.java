@@ -18,7 +18,7 @@ final class EntryCache {
     private long bytes;
 
     /**
-     * @param maxBytes the size limit; unless it is 0, the cache always keeps at least one entry
+     * @param maxBytes the size limit. Unless it is 0, a single larger entry stays until the memory budget needs its room
      */
     EntryCache(long maxBytes) {
         this.maxBytes = maxBytes;
@@ -49,7 +49,7 @@ final class EntryCache {
     private synchronized void add(long commitNo, LoadedEntry entry) {
         LoadedEntry previous = entries.put(commitNo, entry);
         bytes += entry.weightBytes() - (previous == null ? 0 : previous.weightBytes());
-        shrinkTo(maxBytes);
+        shrinkTo(maxBytes > 0 ? Math.max(maxBytes, entry.weightBytes()) : 0);
     }
 
     void removeAll(List<Long> commitNos) {
@@ -64,7 +64,7 @@ final class EntryCache {
 
     private synchronized void shrinkTo(long limitBytes) {
         Iterator<LoadedEntry> eldest = entries.values().iterator();
-        while (bytes > limitBytes && entries.size() > (limitBytes > 0 ? 1 : 0)) {
+        while (bytes > limitBytes) {
             bytes -= eldest.next().weightBytes();
             eldest.remove();
         }

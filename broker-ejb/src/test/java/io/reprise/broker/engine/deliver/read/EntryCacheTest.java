@@ -2,6 +2,7 @@ package io.reprise.broker.engine.deliver.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.spi.memory.MemoryBudget;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -52,6 +53,19 @@ class EntryCacheTest {
         cache.put(2, entry(1_000));
 
         assertThat(cache.get(1)).isNotNull();
+    }
+
+    @Test
+    void cachesWithOneLargeEntryEachStayWithinTheMemoryBudget() {
+        MemoryBudget budget = new MemoryBudget(76_000, Runnable::run);
+
+        for (int vpn = 0; vpn < 20; vpn++) {
+            EntryCache cache = new EntryCache(48_000);
+            cache.charge().open(budget);
+            cache.put(1, entry(21_000));
+
+            assertThat(budget.usedBytes()).isBetween(1L, budget.limitBytes());
+        }
     }
 
     @Test
