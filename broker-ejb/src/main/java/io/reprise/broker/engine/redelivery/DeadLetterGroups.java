@@ -15,8 +15,19 @@ record DeadLetterGroups(MessageListing listing, DeadLetterIndex index) {
     private static final int MAX_TEXTS = 5;
 
     DeadLetterCounts largest(DeadLetterFilter filter, long deadlineMillis) {
-        int maxGroups = filter.groupId().isEmpty() ? MAX_LINES : MAX_TEXTS;
-        DeadLetterTable.Summary summary = index.read(deadlineMillis, table -> table.summary(filter, maxGroups));
+        return withSamples(index.read(deadlineMillis, table -> summary(table, filter)));
+    }
+
+    /** Like {@link #largest}, among the messages that are counted already. */
+    DeadLetterCounts largestSoFar(DeadLetterFilter filter) {
+        return withSamples(index.readWithoutCounting(table -> summary(table, filter)));
+    }
+
+    private static DeadLetterTable.Summary summary(DeadLetterTable table, DeadLetterFilter filter) {
+        return table.summary(filter, filter.groupId().isEmpty() ? MAX_LINES : MAX_TEXTS);
+    }
+
+    private DeadLetterCounts withSamples(DeadLetterTable.Summary summary) {
         List<DeadLetterGroup> groups = new ArrayList<>();
         long others = summary.messages();
         for (DeadLetterTable.Group group : summary.largest()) {
@@ -35,7 +46,8 @@ record DeadLetterGroups(MessageListing listing, DeadLetterIndex index) {
     }
 
     private Optional<MessageView> newestSample(DeadLetterTable.Group group) {
-        return pages(new DeadLetterFilter("", group.id()), true).read(Long.MAX_VALUE, 1).stream()
+        DeadLetterFilter filter = new DeadLetterFilter("", group.id());
+        return index.readWithoutCounting(table -> table.ids(filter, Long.MAX_VALUE, 1, true)).stream()
                 .findFirst()
                 .flatMap(listing::sample);
     }

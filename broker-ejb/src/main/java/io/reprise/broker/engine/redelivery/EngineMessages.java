@@ -130,7 +130,9 @@ public record EngineMessages(CallScope scope, EndpointKind kind, String name) im
 
     @Override
     public DeadLetterCounts countDeadLetters(DeadLetterFilter filter, Duration timeLimit) {
-        return withGroups(groups -> groups.largest(filter, deadlineAfter(timeLimit)));
+        return withGroups(groups -> timeLimit.isZero() && !filter.groupId().isEmpty()
+                ? groups.largestSoFar(filter)
+                : groups.largest(filter, deadlineAfter(timeLimit)));
     }
 
     @Override

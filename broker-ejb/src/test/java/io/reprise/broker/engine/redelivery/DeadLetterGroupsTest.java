@@ -205,6 +205,19 @@ class DeadLetterGroupsTest extends QueueFixture {
                 .isEqualTo(1_499);
     }
 
+    /** The API asks for the texts of each line on its page, after the time limit has passed. */
+    @Test
+    void theTextsOfALineAreListedWithoutCountingMore() {
+        deadLetterMany(2_500);
+        DeadLetterFilter line = new DeadLetterFilter(
+                "", counts("", Duration.ZERO).groups().get(0).id());
+
+        DeadLetterCounts texts = messages(DMQ).countDeadLetters(line, Duration.ZERO);
+
+        assertThat(texts.uncountedMessages()).isEqualTo(1_500);
+        assertThat(texts.groups()).extracting(DeadLetterGroup::messages).containsExactly(1_000L);
+    }
+
     @Test
     void aCountFollowsArrivalsAndRemovalsWithoutStartingOver() {
         deadLetterMany(4_500);

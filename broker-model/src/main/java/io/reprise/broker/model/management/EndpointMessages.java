@@ -96,7 +96,7 @@ public interface EndpointMessages {
     /**
      * Counts the matching dead letters by line, and lists the 1,000 largest lines. If the filter names a line or a text, it counts by text, and
      * lists the five most frequent. The broker reads each message's cause once. If the time limit ends that early, the result says so, and the
-     * next call continues.
+     * next call continues. With a time limit of zero, a count by text has only the messages that earlier calls have read.
      */
     @Forwarded(QUERY)
     DeadLetterCounts countDeadLetters(DeadLetterFilter filter, Duration timeLimit);
