@@ -9,6 +9,8 @@ import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.selector.SelectorParser;
 import io.reprise.broker.model.topic.TopicName;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -280,11 +282,39 @@ class SelectorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"(", "NOT ", "- "})
-    void deepestPossibleNestingIsRejectedOrEvaluated(String nesting) {
+    @ValueSource(strings = {"(", "NOT ", "- ", "+", "-"})
+    void nestingBeyondTheLimitIsRefusedByName(String nesting) {
         String text = nesting.repeat((SelectorParser.MAX_LENGTH - 10) / nesting.length()) + "n = 5";
 
-        assertThat(matchesUnlessRejected(text)).isIn(true, false);
+        assertThatThrownBy(() -> Selector.compile(text)).hasMessageContaining("nested more than 200 deep");
+    }
+
+    @Test
+    void nestingUpToTheLimitIsEvaluatedAndIndexed() {
+        Selector selector = Selector.compile(
+                "(JMSCorrelationID = 'a' OR ".repeat(200) + "JMSCorrelationID = 'b'" + ")".repeat(200));
+
+        assertThat(selector.requiredIds()).containsExactlyInAnyOrder("a", "b");
+        assertThat(Selector.compile("(n = 7 OR ".repeat(200) + "n = 5" + ")".repeat(200))
+                        .matches(MESSAGE, 1))
+                .isTrue();
+    }
+
+    @Test
+    void twoMinusSignsBeginACommentOnlyBeforeALineEnd() {
+        assertThat(Selector.compile("n = 1 -- one\n + 2--2").matches(MESSAGE, 1))
+                .isTrue();
+    }
+
+    /** Otherwise each level of nesting would double the work. */
+    @Test
+    void betweenEvaluatesItsValueOnce() {
+        List<String> read = new ArrayList<>();
+
+        SelectorParser.parse("(".repeat(10) + "n" + " BETWEEN 0 AND 9) + 0".repeat(10) + " = 1")
+                .evaluate(name -> read.add(name) ? 5 : null);
+
+        assertThat(read).containsExactly("n");
     }
 
     @Test
@@ -331,13 +361,5 @@ class SelectorTest {
         String text = "1" + "+1".repeat(4_000) + " > n";
 
         assertThat(Selector.compile(text).matches(MESSAGE, 1)).isTrue();
-    }
-
-    private static boolean matchesUnlessRejected(String text) {
-        try {
-            return Selector.compile(text).matches(MESSAGE, 1);
-        } catch (BrokerException e) {
-            return false;
-        }
     }
 }

@@ -33,8 +33,12 @@ public final class JsonCursor implements AutoCloseable {
 
     private static final byte[] BYTE_ORDER_MARK = "\uFEFF".getBytes(StandardCharsets.UTF_8);
 
-    private static final JsonParserFactory PARSERS =
-            Json.createParserFactory(Map.of(StrictJson.SIZE_LIMIT, Integer.MAX_VALUE));
+    /** Objects and arrays within each other. Reading and writing a value are recursive, and overflow the stack at Parsson's default. */
+    private static final int MAX_DEPTH = 200;
+
+    /** Parsson's setting is the first depth that it refuses. */
+    private static final JsonParserFactory PARSERS = Json.createParserFactory(
+            Map.of(StrictJson.SIZE_LIMIT, Integer.MAX_VALUE, "org.eclipse.parsson.maxDepth", MAX_DEPTH + 1));
 
     /** Parsson's builders do not take the standard key strategy. */
     private static final JsonBuilderFactory BUILDERS =
@@ -164,7 +168,10 @@ public final class JsonCursor implements AutoCloseable {
                     source,
                     malformed.getCause() instanceof CharacterCodingException
                             ? "it is not UTF-8"
-                            : malformed.getMessage());
+                            : String.valueOf(malformed.getMessage())
+                                    .replaceFirst(
+                                            "^Input is too deeply nested.*",
+                                            "it is nested more than " + MAX_DEPTH + " deep"));
         }
     }
 

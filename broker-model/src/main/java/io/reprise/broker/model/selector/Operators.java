@@ -1,6 +1,7 @@
 package io.reprise.broker.model.selector;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -46,24 +47,34 @@ final class Operators {
         };
     }
 
-    static Expression comparison(String operator, Expression left, Expression right) {
+    /** @param converts whether a string is converted if the other side is a number or a boolean, and two strings have an order */
+    static Expression comparison(String operator, Expression left, Expression right, boolean converts) {
+        return fields -> test(operator, left.evaluate(fields), right.evaluate(fields), converts);
+    }
+
+    /** Two comparisons that evaluate the value once. Otherwise each level of nesting would double the work. */
+    static Expression between(Expression operand, Expression low, Expression high, boolean negated, boolean converts) {
         return fields -> {
-            Object a = left.evaluate(fields);
-            Object b = right.evaluate(fields);
-            return (a == null || b == null) ? null : compare(operator, a, b);
+            Object value = operand.evaluate(fields);
+            Boolean withLow = test(negated ? "<" : ">=", value, low.evaluate(fields), converts);
+            Boolean withHigh = test(negated ? ">" : "<=", value, high.evaluate(fields), converts);
+            if (Objects.equals(withLow, negated) || Objects.equals(withHigh, negated)) {
+                return negated;
+            }
+            return withLow == null || withHigh == null ? null : !negated;
         };
     }
 
-    /** Like {@link #comparison}, but a string is converted if the other side is a number or a boolean, and two strings have an order. */
-    static Expression convertingComparison(String operator, Expression left, Expression right) {
-        return fields -> {
-            Object a = left.evaluate(fields);
-            Object b = right.evaluate(fields);
-            if (a instanceof String first && b instanceof String second) {
-                return compareDoubles(operator, first.compareTo(second), 0);
-            }
-            return (a == null || b == null) ? null : compare(operator, convert(a, b), convert(b, a));
-        };
+    private static @Nullable Boolean test(String operator, @Nullable Object a, @Nullable Object b, boolean converts) {
+        if (a == null || b == null) {
+            return null;
+        }
+        if (!converts) {
+            return compare(operator, a, b);
+        }
+        return a instanceof String first && b instanceof String second
+                ? compareDoubles(operator, first.compareTo(second), 0)
+                : compare(operator, convert(a, b), convert(b, a));
     }
 
     private static Object convert(Object value, Object other) {

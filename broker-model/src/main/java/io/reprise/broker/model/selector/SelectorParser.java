@@ -27,6 +27,9 @@ public final class SelectorParser {
     /** Each such operator adds to the stack depth of evaluation, although the parser reads it in a loop. */
     private static final int MAX_CHAINED_OPERATORS = 4_000;
 
+    /** Brackets, signs and NOT within each other. A level can take 2 KiB of the parser's stack. */
+    private static final int MAX_NESTING = 200;
+
     /** Fields that a selector cannot read, and which would therefore always be null. */
     private static final Set<String> UNSELECTABLE = Set.of(
             "JMSDestination",
@@ -60,6 +63,7 @@ public final class SelectorParser {
 
     private final Tokens tokens;
     private int chainedOperators;
+    private int nesting;
 
     private SelectorParser(String text) {
         this.tokens = new Tokens(text);
@@ -78,8 +82,6 @@ public final class SelectorParser {
             return new SelectorParser(text).selector();
         } catch (IllegalArgumentException e) {
             throw new BrokerException(ErrorCode.INVALID_SELECTOR, String.valueOf(e.getMessage()), e);
-        } catch (StackOverflowError e) {
-            throw new BrokerException(ErrorCode.INVALID_SELECTOR, "nested too deeply");
         }
     }
 
@@ -152,9 +154,7 @@ public final class SelectorParser {
     }
 
     private Expression compare(String operator, Expression left, Expression right) {
-        return tokens.convertsStrings()
-                ? Operators.convertingComparison(operator, left, right)
-                : Operators.comparison(operator, left, right);
+        return Operators.comparison(operator, left, right, tokens.convertsStrings());
     }
 
     private Expression isNull(Expression operand) {
@@ -185,9 +185,7 @@ public final class SelectorParser {
         Expression low = ordered(sum());
         tokens.expect("AND");
         Expression high = ordered(sum());
-        return negated
-                ? Operators.or(List.of(compare("<", value, low), compare(">", value, high)))
-                : Operators.and(List.of(compare(">=", value, low), compare("<=", value, high)));
+        return Operators.between(value, low, high, negated, tokens.convertsStrings());
     }
 
     private Expression stringTest(Operand left, boolean negated) {
@@ -199,7 +197,7 @@ public final class SelectorParser {
             LikePattern pattern = pattern();
             return Operators.testString(left.expression(), text -> pattern.matches(text) != negated);
         }
-        Set<String> values = Set.copyOf(strings());
+        Set<String> values = strings();
         Expression test = Operators.testString(left.expression(), text -> values.contains(text) != negated);
         return negated ? test : Indexable.oneOf(test, left.start().unquoted(), values);
     }
@@ -208,6 +206,7 @@ public final class SelectorParser {
         return LikePattern.of(tokens.expectString(), tokens.accept("ESCAPE") ? tokens.expectString() : "");
     }
 
+    /** Not {@code Set.copyOf}, which takes quadratic time for strings whose hash codes are close. */
     private Set<String> strings() {
         Set<String> strings = new HashSet<>();
         tokens.expect("(");
@@ -238,20 +237,29 @@ public final class SelectorParser {
     private Operand unary() {
         Token start = tokens.peek();
         if (tokens.accept("NOT")) {
-            return new Operand(start, Type.BOOLEAN, Operators.not(condition(equality())));
+            return new Operand(start, Type.BOOLEAN, Operators.not(condition(nested(this::equality))));
         }
         if (tokens.accept("-")) {
             return tokens.peek().kind() == Kind.EXACT
                     ? exact("-", tokens.next())
-                    : arithmetic(constant(start, Type.NUMBER, -1L), '*', unary());
+                    : arithmetic(constant(start, Type.NUMBER, -1L), '*', nested(this::unary));
         }
-        return tokens.accept("+") ? unary() : primary();
+        return tokens.accept("+") ? nested(this::unary) : primary();
+    }
+
+    private Operand nested(Supplier<Operand> inner) {
+        if (++nesting > MAX_NESTING) {
+            throw tokens.error(tokens.peek(), "nested more than " + MAX_NESTING + " deep");
+        }
+        Operand operand = inner.get();
+        nesting--;
+        return operand;
     }
 
     private Operand primary() {
         Token token = tokens.peek();
         if (tokens.accept("(")) {
-            Operand inner = or();
+            Operand inner = nested(this::or);
             tokens.expect(")");
             return inner;
         }

@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 final class Tokens {
     private static final Set<String> KEYWORDS =
             Set.of("NOT", "AND", "OR", "BETWEEN", "LIKE", "ESCAPE", "IN", "IS", "TRUE", "FALSE", "NULL");
-    private static final Pattern SPACE = Pattern.compile("(?s)(?:\\s++|--[^\\r\\n]*+[\\r\\n]|/\\*.*?\\*/)*+");
+    private static final Pattern SPACE = Pattern.compile("(?s)(?:\\s++|/\\*.*?\\*/)*+");
+    private static final Pattern LINE_COMMENT = Pattern.compile("--[^\\r\\n]*+[\\r\\n]");
 
     private static final Pattern PREFIX = Pattern.compile("(no_)?(?:(hyphenated_props)|convert_string_expressions):");
     private static final Pattern HYPHENATED_NAME =
@@ -42,12 +43,17 @@ final class Tokens {
     }
 
     private final String text;
+
+    /** Two minus signs begin a comment only if a line end follows. Searching for one at each pair would take quadratic time. */
+    private final int lastLineEnd;
+
     private Token current;
     private boolean hyphenatedNames;
     private boolean convertsStrings;
 
     Tokens(String text) {
         this.text = text;
+        this.lastLineEnd = Math.max(text.lastIndexOf('\n'), text.lastIndexOf('\r'));
         this.current = read(readPrefixes(0));
     }
 
@@ -128,8 +134,16 @@ final class Tokens {
     }
 
     private int skipSpace(int from) {
-        Matcher space = SPACE.matcher(text).region(from, text.length());
-        return space.lookingAt() ? space.end() : from;
+        int end = skip(SPACE, from);
+        while (end < lastLineEnd && text.startsWith("--", end)) {
+            end = skip(SPACE, skip(LINE_COMMENT, end));
+        }
+        return end;
+    }
+
+    private int skip(Pattern pattern, int from) {
+        Matcher matcher = pattern.matcher(text).region(from, text.length());
+        return matcher.lookingAt() ? matcher.end() : from;
     }
 
     private Token read(int from) {

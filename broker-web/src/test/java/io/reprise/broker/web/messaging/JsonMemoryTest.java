@@ -3,6 +3,7 @@ package io.reprise.broker.web.messaging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.model.json.StrictJson;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.TypedValues;
@@ -60,6 +61,24 @@ class JsonMemoryTest {
     @ValueSource(strings = {" ", "1 2", "1,'a':2", "[1", "{} x", "1e99999999999", "[{'a':1,'b':{},'a':2}]"})
     void malformedDataIsWrittenAsBase64(String data) {
         assertThat(event(data.replace('\'', '"'))).containsKey("data_base64").doesNotContainKey("data");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {200, 990})
+    void nestingBeyondTheLimitIsRefusedByName(int arrays) {
+        String json = "{\"data\":" + "[".repeat(arrays) + "]".repeat(arrays) + "}";
+
+        assertThatThrownBy(() -> StrictJson.parse(json, "the event"))
+                .hasMessageContainingAll("the event", "nested more than 200 deep");
+        assertThat(event(json)).containsKey("data_base64");
+    }
+
+    @Test
+    void nestingUpToTheLimitIsReadAndWritten() {
+        String json = "{\"a\":".repeat(200) + "1" + "}".repeat(200);
+
+        assertThat(text(StrictJson.toMap(StrictJson.parse(json, "the event")))).isEqualTo(json);
+        assertThat(text(event(json))).endsWith("\"data\":" + json + "}");
     }
 
     @Test
