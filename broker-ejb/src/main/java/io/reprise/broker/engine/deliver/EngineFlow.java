@@ -178,6 +178,9 @@ public abstract class EngineFlow
     /** Ends the flow now if its client has lost the right to consume, instead of at the next periodic check. */
     protected abstract void recheckAccess();
 
+    /** Called before a session whose consumer is in another process gets its first message. Throws to refuse it. */
+    public abstract void admitRemoteSession();
+
     /** Whether a message of this topic is kept for the endpoint's owner although no bound consumer may read it. */
     protected abstract boolean isKeptForOwner(String topic);
 

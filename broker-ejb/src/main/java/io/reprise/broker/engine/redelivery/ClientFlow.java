@@ -77,8 +77,16 @@ final class ClientFlow extends EngineFlow {
     public ConsumerSession openSession() {
         if (end().isEmpty()) {
             authorize(scope, request);
+            if (request.overHttp()) {
+                admitRemoteSession();
+            }
         }
         return super.openSession();
+    }
+
+    @Override
+    public void admitRemoteSession() {
+        scope.epoch().state(RemoteConsumers.class).admit(this, request.clientName(), dispatch.config());
     }
 
     @Override

@@ -38,6 +38,10 @@ public class RedeliveryService extends Feature<RedeliverySpi> implements Redeliv
                 epoch.schedule("age limits of queues", new AgeSweeper(core)),
                 epoch.schedule("overflow", evictor),
                 epoch.schedule("indexes of dead letters", epoch.state(DeadLetterIndexes.class)::dropIdle),
+                epoch.schedule("moves back", () -> {
+                    epoch.state(RemoteConsumers.class).forgetEnded();
+                    epoch.state(ExportedMessages.class).cancelIfEnabled();
+                }),
                 epoch.schedule("delayed messages", core.dispatch()::offerDue),
                 epoch.schedule("probes", core.dispatch()::offerProbes),
                 epoch.schedule("delivery tokens", core.dispatch().tokens()::forgetUnreachable),

@@ -3,17 +3,22 @@ package io.reprise.broker.engine.routing;
 import io.reprise.broker.engine.change.ConfigurationDraft;
 import io.reprise.broker.engine.change.EndpointSteps;
 import io.reprise.broker.engine.change.StagingSteps;
+import io.reprise.broker.engine.change.VpnSteps;
 import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
+import io.reprise.broker.engine.endpoint.VpnConfig;
 import io.reprise.broker.engine.feature.CallScope;
 import io.reprise.broker.engine.redelivery.ExportedMessages;
+import io.reprise.broker.engine.redelivery.RemoteConsumers;
 import io.reprise.broker.engine.redelivery.StagingRelease;
 import io.reprise.broker.engine.state.Holdings;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.Idempotent;
+import io.reprise.broker.model.management.VpnAttributes;
+import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.publish.CommitTicket;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.transfer.EndpointBacklog;
@@ -82,12 +87,45 @@ record EngineTransfers(CallScope scope) implements Transfers {
     }
 
     @Override
+    public void requireNoRemoteConsumer() {
+        scope.epoch().state(RemoteConsumers.class).requireNone();
+    }
+
+    @Override
+    public void disable() {
+        VpnConfig vpn = scope.directory().vpn();
+        VpnSettings disabled =
+                vpn.settings().with(VpnAttributes.ENABLED, false).with(VpnAttributes.EXPIRE_WHILE_DISABLED, false);
+        scope.epoch().state(RemoteConsumers.class).runWithoutAny(() -> {
+            if (!disabled.equals(vpn.settings())) {
+                ConfigurationDraft.commit(
+                        scope.core(),
+                        draft -> new VpnSteps(draft).change(disabled, vpn.view().version()));
+            }
+        });
+    }
+
+    @Override
+    public int reserve(EndpointKey endpoint, List<Long> msgIds) {
+        return exported().reserve(scope.core().endpoint(endpoint.kind(), endpoint.name()), msgIds);
+    }
+
+    @Override
+    public void cancelReservation() {
+        exported().cancel();
+    }
+
+    private ExportedMessages exported() {
+        return scope.epoch().state(ExportedMessages.class);
+    }
+
+    @Override
     public void remove(EndpointKey endpoint, long origin, List<Long> msgIds) {
         VpnCore core = scope.core();
         EndpointConfig config = core.directory().byName(endpoint.kind(), endpoint.name());
         try {
             if (config != null && origin == scope.epoch().originBits()) {
-                ExportedMessages.remove(core, config, msgIds);
+                exported().remove(config, msgIds);
             }
         } catch (StoreUnavailableException e) {
             throw e.readFailure("messages of " + endpoint);

@@ -32,6 +32,8 @@ import io.reprise.broker.engine.maintenance.SnapshotSweeper;
 import io.reprise.broker.engine.maintenance.UploadSweeper;
 import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.engine.redelivery.DeadLetterIndexes;
+import io.reprise.broker.engine.redelivery.ExportedMessages;
+import io.reprise.broker.engine.redelivery.RemoteConsumers;
 import io.reprise.broker.engine.redelivery.Settlements;
 import io.reprise.broker.engine.replay.AgingReplays;
 import io.reprise.broker.engine.replay.point.DeliveryPauses;
@@ -182,6 +184,8 @@ final class OwnedVpn implements VpnEpoch {
                         new SubscriptionChanges(core),
                         new BeanSubscriptions(core),
                         new DeadLetterIndexes(core),
+                        new ExportedMessages(core),
+                        new RemoteConsumers(core),
                         new AgingReplays(core, recoveries.holds()))
                 .collect(Collectors.toUnmodifiableMap(Object::getClass, each -> each));
     }

@@ -329,7 +329,7 @@ class TimeToLiveTest {
                 .isPresent();
 
         if (moved) {
-            ExportedMessages.remove(core, queue, List.of(msgId));
+            new ExportedMessages(core).remove(queue, List.of(msgId));
         } else {
             broker.administration.changeVpn(enabled, -1);
             core.dispatch().releaseHeld();

@@ -23,6 +23,7 @@ record ExpireWhileDisabled() implements Step {
                 new Reconfigure(
                         new Target.OfVpn(), Map.of("enabled", false, "expireWhileDisabled", choices.percent(50))),
                 new TransferSteps.ListWhileDisabled(),
+                new TransferSteps.ReserveWhileDisabled(),
                 new ExpireWhileDisabled(),
                 new Reconfigure(new Target.OfVpn(), Map.of("enabled", true)),
                 new ExpireWhileDisabled()));

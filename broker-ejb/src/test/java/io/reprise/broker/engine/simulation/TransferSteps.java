@@ -8,6 +8,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.FlowView;
+import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitTicket;
 import io.reprise.broker.model.publish.WorkUnit;
@@ -67,6 +68,37 @@ final class TransferSteps {
                     "client of a disabled VPN",
                     "%s",
                     clients);
+        }
+    }
+
+    /** No background task may take a message while a move back copies it. */
+    record ReserveWhileDisabled() implements Step {
+        @Override
+        public void apply(World world) {
+            if (!world.monitor().vpn().settings().enabled()) {
+                world.audit.endpoints().stream()
+                        .filter(endpoint -> !ids(world, endpoint).isEmpty())
+                        .findFirst()
+                        .ifPresent(endpoint -> reserve(world, endpoint));
+            }
+        }
+
+        private static void reserve(World world, AuditedEndpoint endpoint) {
+            List<Long> ids = ids(world, endpoint);
+            List<Long> reserved = ids.subList(0, transfers(world).reserve(key(endpoint), ids));
+
+            new TimeSteps.Advance(0, true).apply(world);
+
+            List<Long> left = ids(world, endpoint);
+            transfers(world).cancelReservation();
+            Violation.check(
+                    left.containsAll(reserved), "copied message taken", "%s has %s of %s", endpoint, left, reserved);
+        }
+
+        private static List<Long> ids(World world, AuditedEndpoint endpoint) {
+            return endpoint.on(world.monitor()).after(0, Transfers.MAX_BATCH).stream()
+                    .map(MessageView::msgId)
+                    .toList();
         }
     }
 

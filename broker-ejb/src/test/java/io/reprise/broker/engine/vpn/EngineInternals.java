@@ -36,6 +36,10 @@ public final class EngineInternals {
         return owned == null ? null : owned.core();
     }
 
+    public static void runBackgroundTasks(EngineBroker engine, String vpn) {
+        engine.supervisor(vpn).epoch().runBackgroundTasks();
+    }
+
     /** Returns whether the engine serves the VPN from this store. */
     public static boolean servesFrom(EngineBroker engine, String vpn, Supplier<VpnStore> store) {
         OwnedVpn owned = engine.supervisor(vpn).epochOrNull();

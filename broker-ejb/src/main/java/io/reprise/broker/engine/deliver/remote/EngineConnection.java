@@ -2,6 +2,7 @@ package io.reprise.broker.engine.deliver.remote;
 
 import io.reprise.broker.engine.deliver.EngineDelivery;
 import io.reprise.broker.engine.deliver.EngineSession;
+import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.spi.consumer.ConnectionEnd;
 import io.reprise.broker.model.spi.consumer.ConsumerConnection;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
@@ -38,6 +39,12 @@ public final class EngineConnection implements ConsumerConnection {
         ConsumerSession session = flow.openSession();
         if (!(session instanceof EngineSession own)) {
             return session;
+        }
+        try {
+            own.flow().admitRemoteSession();
+        } catch (BrokerException refusal) {
+            own.close();
+            throw refusal;
         }
         RemoteLink link = new RemoteLink(this, gate, own);
         links.add(link);

@@ -45,6 +45,29 @@ public interface Transfers {
     void add(EndpointKey endpoint, List<ImportedMessage> messages, CommitTicket ticket);
 
     /**
+     * Throws {@code NOT_ALLOWED}, with their names, if consumers in other processes are bound to durable endpoints. They go on processing the
+     * messages that they have after their flows have ended, and a move back would copy those too.
+     */
+    @Forwarded(QUERY)
+    void requireNoRemoteConsumer();
+
+    /** Disables the VPN and suspends its expiry for a move back, unless {@link #requireNoRemoteConsumer} throws. */
+    @Forwarded(CHANGE)
+    void disable();
+
+    /**
+     * Keeps consumers, background tasks and administrators from taking messages that are about to be copied. That lasts until they are
+     * {@linkplain #remove removed}, until the next call or {@link #cancelReservation}, or until the VPN is enabled or opened again.
+     *
+     * @return how many of the first messages are reserved; the next one is gone or in use
+     */
+    @Forwarded(CHANGE)
+    int reserve(EndpointKey endpoint, List<Long> msgIds);
+
+    @Forwarded(CHANGE)
+    void cancelReservation();
+
+    /**
      * Removes those of the messages that are still there. Throws {@code BACK_PRESSURE} while one is in flight.
      *
      * @param origin that of the ids. If the VPN's differs, as after a restore, they may denote other messages, and nothing is removed

@@ -71,21 +71,14 @@ record DefaultVpn(BrokerSpi broker) {
         return broker.administration(Broker.DEFAULT_VPN).vpn().settings().enabled();
     }
 
-    /** Keeps clients and expiry from taking a message that a move back has copied. */
-    void close() {
-        configure(false, false);
-    }
-
+    /** Reverses {@link Transfers#disable}. The messages of a failed copy return first, or later ones would overtake them. */
     void reopen(boolean enable) {
-        configure(enable || isEnabled(), true);
-    }
-
-    private void configure(boolean enabled, boolean expireWhileDisabled) {
+        transfers().cancelReservation();
         AdministrationSpi administration = broker.administration(Broker.DEFAULT_VPN);
         VpnView view = administration.vpn();
         VpnSettings wanted = view.settings()
-                .with(VpnAttributes.ENABLED, enabled)
-                .with(VpnAttributes.EXPIRE_WHILE_DISABLED, expireWhileDisabled);
+                .with(VpnAttributes.ENABLED, enable || view.settings().enabled())
+                .with(VpnAttributes.EXPIRE_WHILE_DISABLED, true);
         if (!wanted.equals(view.settings())) {
             administration.changeVpn(wanted, view.version());
         }

@@ -55,6 +55,9 @@ final class Drain implements ArtemisDrain {
             if (stores.isEmpty()) {
                 throw new BrokerException(ErrorCode.NOT_ALLOWED, "This server has no active Artemis");
             }
+            if (request.mode() == Mode.BACK) {
+                vpn.transfers().requireNoRemoteConsumer();
+            }
             Step step = new Step(request, stores);
             if (request.dryRun()) {
                 attempts.clear();
@@ -106,7 +109,7 @@ final class Drain implements ArtemisDrain {
         if (vpn.isEnabled()) {
             store.writeNote(DrainNote.of(store).withDisabledVpn(true).encode());
         }
-        vpn.close();
+        vpn.transfers().disable();
     }
 
     private void reopenVpn(ArtemisStore store) {

@@ -15,10 +15,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** The move back. The VPN is disabled and its clients' flows have ended, so none can take a message between its listing and its removal. */
+/** The move back. The VPN is disabled, and each batch is reserved, so nothing can take a message between its copy and its removal. */
 record ToArtemis(DefaultVpn vpn, Batches batches) implements Direction {
+    /** The batch of a copy that has failed is still reserved, and so counts as leaving. */
     private static final Set<MessageState> AT_REST =
-            EnumSet.of(MessageState.FREE, MessageState.DELAYED, MessageState.HELD);
+            EnumSet.of(MessageState.FREE, MessageState.DELAYED, MessageState.HELD, MessageState.LEAVING);
 
     @Override
     public long remaining(Pairing pairing) {
@@ -92,15 +93,25 @@ record ToArtemis(DefaultVpn vpn, Batches batches) implements Direction {
                 attempts.skip(view.msgId(), e);
             }
         }
-        if (!batch.isEmpty()) {
+        if (batch.isEmpty()) {
+            return !next.isEmpty();
+        }
+        List<Long> ids = List.copyOf(batch.keySet());
+        int reserved = vpn.transfers().reserve(pairing.endpoint(), ids);
+        if (reserved > 0) {
             long origin = next.get(0).replicationGroupMsgId().origin();
             batches.toArtemis(
                     pairing.store(),
                     new DrainNote.Batch(
-                            true, queue.id(), queue.name(), pairing.endpoint(), origin, List.copyOf(batch.keySet())),
-                    List.copyOf(batch.values()));
+                            true,
+                            queue.id(),
+                            queue.name(),
+                            pairing.endpoint(),
+                            origin,
+                            List.copyOf(ids.subList(0, reserved))),
+                    List.copyOf(batch.values()).subList(0, reserved));
         }
-        return !next.isEmpty();
+        return reserved > 0;
     }
 
     /** Stops before a message in flight, which the later ones must not overtake. */

@@ -2,14 +2,18 @@ package io.reprise.broker.ra.core.drain;
 
 import static io.reprise.broker.engine.fixture.Consumers.receiveNow;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.deliver.remote.EngineConnection;
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.LogLines;
 import io.reprise.broker.engine.redelivery.ExportedMessages;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.endpoint.OverflowPolicy;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.message.BodyKind;
@@ -30,7 +34,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.logging.Level;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -96,19 +99,90 @@ class MoveBackBesideConsumerTest {
     }
 
     @Test
-    void aCopiedMessageThatManagementCodeHasTakenIsReported() {
+    void managementCodeCannotTakeACopiedMessage() {
         publish("a", "b");
+        List<Delivery> received = new ArrayList<>();
+        List<Long> purged = new ArrayList<>();
         try (ConsumerFlow flow = bind(MANAGEMENT);
                 ConsumerSession session = flow.openSession()) {
-            artemis.afterAppend = () -> broker.vpn()
-                    .commit(WorkUnit.acknowledging(Objects.requireNonNull(receiveNow(session))))
-                    .orThrow();
+            artemis.afterAppend = () -> {
+                purged.add(vpn.messages(QUEUE).delete(""));
+                Optional.ofNullable(receiveNow(session)).ifPresent(received::add);
+            };
 
             moveBack();
         }
 
+        assertThat(purged).containsExactly(0L);
+        assertThat(received).isEmpty();
         assertThat(inArtemis()).containsExactly("a", "b");
-        assertThat(warnings.levels()).containsExactly(Level.WARNING);
+        assertThat(warnings.levels()).isEmpty();
+    }
+
+    @Test
+    void anOverflowDoesNotDeadLetterACopiedMessage() {
+        publish("a", "b", "c");
+        artemis.afterAppend = () -> {
+            EndpointSettings overflowing = EndpointSettings.standard(QUEUE.kind())
+                    .with(EndpointAttributes.OVERFLOW_POLICY, OverflowPolicy.DISCARD_OLD)
+                    .with(EndpointAttributes.MAX_SPOOL_BYTES, 1L);
+            vpn.endpoints().changeEndpoint(QUEUE.kind(), QUEUE.name(), overflowing, -1);
+            broker.runBackgroundTasks();
+        };
+
+        moveBack();
+
+        assertThat(inArtemis()).containsExactly("a", "b", "c");
+        assertThat(vpn.backlogs()).allMatch(backlog -> backlog.allMessages() == 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRemoteConsumerIsNamedAndKeepsWorking(boolean overHttp) {
+        publish("a");
+        BindRequest request = new BindRequest(QUEUE.kind(), QUEUE.name(), "till-7");
+        try (ConsumerFlow flow =
+                        broker.broker().redelivery().bindFlow(CLIENT, overHttp ? request.asHttpConsumer() : request);
+                ConsumerSession session = overHttp ? flow.openSession() : openRemoteSession(flow)) {
+
+            assertThatThrownBy(this::moveBack).hasMessageContainingAll("'till-7'", "queue 'orders'");
+
+            assertThat(vpn.isEnabled()).isTrue();
+            assertThat(inArtemis()).isEmpty();
+            assertThat(receiveNow(session)).isNotNull();
+        }
+    }
+
+    @Test
+    void theMoveBeginsOnceTheRemoteConsumerHasLeft() {
+        publish("a");
+        try (ConsumerFlow flow = bind(CLIENT)) {
+            openRemoteSession(flow).close();
+        }
+
+        moveBack();
+
+        assertThat(inArtemis()).containsExactly("a");
+    }
+
+    @Test
+    void theMessagesOfAFailedCopyAreDeliveredInOrderAfterTheMoveIsReversed() {
+        publish("a", "b");
+        artemis.pointsUntilCrash = 2;
+        assertThatThrownBy(this::moveBack).isInstanceOf(FakeArtemis.Crash.class);
+
+        drain.step(new ArtemisDrain.Request(ArtemisDrain.Mode.FORWARD, Set.of(), false));
+
+        try (ConsumerFlow flow = bind(CLIENT);
+                ConsumerSession session = flow.openSession()) {
+            assertThat(Objects.requireNonNull(receiveNow(session)).message().body())
+                    .asString()
+                    .isEqualTo("a");
+        }
+    }
+
+    private ConsumerSession openRemoteSession(ConsumerFlow flow) {
+        return new EngineConnection().openSession(flow);
     }
 
     @Test
