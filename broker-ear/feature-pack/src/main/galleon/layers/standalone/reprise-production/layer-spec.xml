@@ -13,15 +13,6 @@
     <layer name="embedded-activemq"/>
   </dependencies>
 
-  <!-- All servers of one build would share a generated identifier, so reprise-prepare.sh requires one -->
-  <feature spec="subsystem.transactions">
-    <param name="node-identifier" value="${jboss.tx.node.id}"/>
-  </feature>
-
-  <feature spec="system-property">
-    <param name="system-property" value="RecoveryEnvironmentBean.periodicRecoveryPeriod"/>
-    <param name="value" value="${RecoveryEnvironmentBean.periodicRecoveryPeriod:10}"/>
-  </feature>
   <feature spec="system-property">
     <param name="system-property" value="reprise.maxSequentialDeliveryFailures"/>
     <param name="value" value="${reprise.maxSequentialDeliveryFailures:5}"/>

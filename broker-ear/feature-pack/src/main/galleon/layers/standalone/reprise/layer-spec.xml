@@ -62,6 +62,15 @@
     <param name="value" value="broker-ear.ear#broker-rar.rar"/>
   </feature>
 
+  <!-- Transactions. The installer generates an identifier. All servers of one build would share that, so reprise-prepare.sh requires one -->
+  <feature spec="subsystem.transactions">
+    <param name="node-identifier" value="${jboss.tx.node.id}"/>
+  </feature>
+  <feature spec="system-property">
+    <param name="system-property" value="RecoveryEnvironmentBean.periodicRecoveryPeriod"/>
+    <param name="value" value="${RecoveryEnvironmentBean.periodicRecoveryPeriod:10}"/>
+  </feature>
+
   <!-- Replace mode -->
   <feature spec="system-property">
     <param name="system-property" value="reprise.mode"/>

@@ -79,7 +79,7 @@ class BridgeCrashIT {
                 jms-queue add --queue-address=orders --entries=java:/jms/orders,java:jboss/exported/jms/orders
                 /system-property=reprise.wire.core.httpEndpoints:remove
                 /subsystem=messaging-activemq/server=default/http-acceptor=http-acceptor:add(http-listener=default)
-                /system-property=RecoveryEnvironmentBean.periodicRecoveryPeriod:add(value=1)
+                /system-property=RecoveryEnvironmentBean.periodicRecoveryPeriod:write-attribute(name=value, value=1)
                 /system-property=RecoveryEnvironmentBean.recoveryBackoffPeriod:add(value=1)
                 stop-embedded-server
                 """);

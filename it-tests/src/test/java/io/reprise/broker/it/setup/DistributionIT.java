@@ -31,7 +31,7 @@ class DistributionIT {
         TestSchema empty = TestSchema.create();
         TestSchema missing = new TestSchema(empty.jdbcUrl() + "_new", empty.user(), empty.password());
         try (ShippedServer server = ShippedServer.unpackInto(wildFly())) {
-            List<String> stock = server.configuration();
+            List<String> stock = server.configurationWithoutNodeIdentifier();
             Map<Path, String> untouched = serverFiles();
 
             assertThat(succeeded(archive.install(server, missing, "--dry-run")))
@@ -48,7 +48,9 @@ class DistributionIT {
                     .contains("reprise: Refused: the default JMS connection factory is not activemq-ra");
 
             assertThat(succeeded(archive.install(server, missing, "--hold-format-level")))
-                    .contains("a message was stored");
+                    .contains("a message was stored")
+                    .doesNotContain("Pending");
+            assertThat(server.nodeIdentifier()).containsPattern("jboss.tx.node.id:\\p{XDigit}{16}}");
             assertThat(archive.install(server, empty).output()).contains("is set up with the database");
 
             server.start("");
@@ -62,7 +64,7 @@ class DistributionIT {
             Cli cli = Cli.at(ShippedServer.HTTP_URI, Installation.USER, Installation.PASSWORD);
             assertThat(cli.run("status").ok())
                     .contains("Format level 7")
-                    .doesNotContain("Artemis", "upgrade-unfinished");
+                    .doesNotContain("Artemis", "upgrade-unfinished", "default-node-identifier", "slow-xa-recovery");
             assertThat(cli.run("upgrade finalize").ok()).contains("already at format level 7");
             cli.run("log create all").ok();
             assertThat(succeeded(archive.install(server, missing))).contains("a message was stored");
@@ -79,7 +81,7 @@ class DistributionIT {
 
             assertThat(succeeded(archive.uninstall(server, "--dry-run"))).contains("would undeploy");
             succeeded(archive.uninstall(server));
-            assertThat(server.configuration()).containsExactlyInAnyOrderElementsOf(stock);
+            assertThat(server.configurationWithoutNodeIdentifier()).containsExactlyInAnyOrderElementsOf(stock);
             assertThat(succeeded(archive.uninstall(server))).contains("not installed");
             assertThat(missing.column("SHOW TABLES")).contains("log_entry");
         }
@@ -96,10 +98,10 @@ class DistributionIT {
                     <system-properties>
                     <property name="reprise.engine.unknown" value="1"/>
                     </system-properties>""");
-            List<String> before = server.configuration();
+            List<String> before = server.configurationWithoutNodeIdentifier();
             ProgramResult stopped = archive.install(server, TestSchema.create());
             assertThat(stopped.output()).contains("cannot deploy the broker", "The installation was undone");
-            assertThat(server.configuration()).containsExactlyInAnyOrderElementsOf(before);
+            assertThat(server.configurationWithoutNodeIdentifier()).containsExactlyInAnyOrderElementsOf(before);
             server.start("");
             SetupScriptIT.manage(management -> management.deploy(Archives.annotations()));
 

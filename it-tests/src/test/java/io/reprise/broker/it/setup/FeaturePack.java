@@ -66,7 +66,7 @@ final class FeaturePack {
         }
     }
 
-    private static String resolve(String value, Map<String, String> variables) {
+    static String resolve(String value, Map<String, String> variables) {
         return EXPRESSION
                 .matcher(value.replace("\"", ""))
                 .replaceAll(match -> Matcher.quoteReplacement(

@@ -52,10 +52,13 @@ class HardenedServerIT {
         server = ShippedServer.unpack();
         ShippedServer.editConfiguration("provider=\"simple\"", "provider=\"rbac\"");
         ShippedServer.editConfiguration(CONSOLE_HANDLER, "");
+        String stockIdentifier = server.nodeIdentifier();
         new UnpackedArchive(folder).install(server, TestSchema.create()).assertSuccess();
 
         // ShippedServer itself waits for a line on the console.
         ShippedServer.editConfiguration(FILE_HANDLER, FILE_HANDLER + CONSOLE_HANDLER);
+        ShippedServer.editConfiguration(server.nodeIdentifier(), stockIdentifier);
+        ShippedServer.editConfiguration("periodicRecoveryPeriod:10}", "periodicRecoveryPeriod:120}");
         ShippedServer.editConfiguration("<max-pool-size>50<", "<max-pool-size>5<");
         addDataSources(TestSchema.create());
         server.run(folder, "add-user.sh", "-a", "-u", "till", "-p", Installation.PASSWORD, "-g", "guest")

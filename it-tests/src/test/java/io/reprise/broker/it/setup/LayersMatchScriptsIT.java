@@ -32,6 +32,8 @@ class LayersMatchScriptsIT {
             "/system-property/reprise\\.(factory\\.|setup\\.|provisioned).*",
             // Galleon adds a subsystem's extension, and WildFly a transport's thread pool and a socket's name.
             "/extension/.*|.*/transport/TCP/thread-pool.*|.*/reprise-cluster/name",
+            // The installer generates the identifier, and reprise-prepare.sh requires one.
+            "/subsystem/transactions/node-identifier",
             // reprise-prepare.sh checks the key stores.
             ".*/key-store/reprise-cluster-\\w+/required"));
 
@@ -111,7 +113,8 @@ class LayersMatchScriptsIT {
             attributes.put(path, "");
             node.keys().forEach(key -> flatten(path + "/" + key, node.get(key), attributes));
         } else if (node.isDefined()) {
-            attributes.put(path, node.asString().replace("\"", ""));
+            String text = node.asString().replace("\"", "");
+            attributes.put(path, path.startsWith("/system-property/") ? FeaturePack.resolve(text, Map.of()) : text);
         }
     }
 

@@ -51,9 +51,9 @@ class ProductionInstallIT {
         addUser("remote", "guest");
         addUser("scraper", "reprise-monitor");
         server.start("");
-        archive.install(server, schema).assertSuccess();
-        assertOnlyTheOwnerReadsThePassword();
         SetupScriptIT.manage(management -> management.deploy(Archives.annotations()));
+        archive.install(server, schema, "--yes").assertSuccess();
+        assertOnlyTheOwnerReadsThePassword();
         Installation.awaitSubscriber();
     }
 

@@ -27,8 +27,8 @@ class ProvisionedEnvironmentTest {
     private static final String SETTINGS = "feature_groups/reprise-provisioned.xml";
     private static final String CLUSTER = "layers/standalone/reprise-cluster/layer-spec.xml";
 
-    private final Map<String, String> variables =
-            new HashMap<>(Map.of("REPRISE_DB_URL", "jdbc:mariadb:", "REPRISE_DB_PASSWORD", "secret"));
+    private final Map<String, String> variables = new HashMap<>(
+            Map.of("REPRISE_DB_URL", "jdbc:mariadb:", "REPRISE_DB_PASSWORD", "secret", "JBOSS_TX_NODE_ID", "a"));
     private Path folder = Path.of("");
 
     @BeforeEach
@@ -108,8 +108,8 @@ class ProvisionedEnvironmentTest {
 
     @ParameterizedTest
     @CsvSource({"JBOSS_TX_NODE_ID, a", "SERVER_OPTS, -Djboss.tx.node.id=a"})
-    void productionServerNeedsANodeIdentifier(String variable, String value) throws Exception {
-        configure("layers/standalone/reprise-production/layer-spec.xml");
+    void everyServerNeedsANodeIdentifier(String variable, String value) throws Exception {
+        variables.remove("JBOSS_TX_NODE_ID");
         assertThat(prepare().output()).contains("not set: JBOSS_TX_NODE_ID");
 
         variables.put(variable, value);

@@ -77,12 +77,11 @@ class SecondInstallIT {
     @Test
     void stoppedClusterNodeKeepsItsIdentifierAndLeavesTheVpnsPending() throws IOException {
         edit("</system-properties>", """
-                <property name="com.arjuna.ats.arjuna.recovery.periodicRecoveryPeriod" value="20"/>
                 <property name="reprise.wire.anonymousUsername" value="sensors"/>
                 </system-properties>""");
 
         assertThat(install("", "--production", "--dry-run").ok())
-                .contains("keeps the transaction node identifier", "periodicRecoveryPeriod=20", "on one running node")
+                .contains("keeps the transaction node identifier", "on one running node")
                 .containsPattern("shuts out .*sensors");
     }
 
@@ -131,6 +130,20 @@ class SecondInstallIT {
                 .contains("every other 1.x server", "only a backup leads back");
         assertThat(cli().run("server install --yes --hold-format-level").failed(2))
                 .contains("cannot keep a way back to 1.x");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " --production"})
+    void anUpgradeKeepsTheDefaultNodeIdentifierAndAnotherRunReplacesIt(String option) throws IOException {
+        edit("reprise.cluster.channelFactory", "other");
+        assertThat(cli().run("server install --dry-run" + option).ok())
+                .contains("would generate a transaction node identifier");
+
+        deployed("1.6.0");
+
+        assertThat(cli().run("server install --dry-run" + option).ok())
+                .contains("keeps the transaction node identifier")
+                .doesNotContain("would generate");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static io.reprise.broker.it.setup.ShippedServer.editConfiguration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.it.cli.Cli;
 import io.reprise.broker.it.cluster.PreviousRelease;
 import io.reprise.broker.it.portable.ApplicationClient;
 import io.reprise.broker.it.portable.Archives;
@@ -69,8 +70,9 @@ class SetupScriptIT {
 
         ProgramResult unconfirmed = archive.install(server, installation.schema());
         assertThat(unconfirmed.output()).contains("will be reloaded", "--yes");
-        archive.install(server, installation.schema(), "--yes", "--db-password-from-env")
-                .assertSuccess();
+        ProgramResult installed = archive.install(server, installation.schema(), "--yes", "--db-password-from-env");
+        installed.assertSuccess();
+        assertThat(installed.output()).contains("run 'reprise migrate drain'", "it may be running transactions");
         Installation.awaitSubscriber();
         assertThat(server.run(
                                 folder,
@@ -91,6 +93,10 @@ class SetupScriptIT {
                         RemoteProgram.TOPIC_ONLY))
                 .containsExactly("topics: [wanted]");
         NamedAdapters.assertWorks();
+        assertThat(Installation.client().depth(UNREAD)).isZero();
+        Cli.at(ShippedServer.HTTP_URI, Installation.USER, Installation.PASSWORD)
+                .run("migrate drain --release")
+                .ok();
         assertThat(Installation.client().depth(UNREAD)).isOne();
         drainAQueueOfTheApplication();
         assertThat(server.configuration()).noneMatch(line -> line.contains(installation.databasePassword()));
@@ -287,12 +293,21 @@ class SetupScriptIT {
         editConfiguration("java:jboss/DefaultJMSConnectionFactory", "java:/Own");
         editConfiguration("${ejb.resource-adapter-name:activemq-ra.rar}", "activemq-ra");
         editConfiguration("mdb-strict-max-pool", "own-pool");
+        editConfiguration("</extensions>", """
+                </extensions>
+                <system-properties>
+                <property name="com.arjuna.ats.arjuna.recovery.periodicRecoveryPeriod" value="20"/>
+                </system-properties>""");
 
         assertThat(setUpAndUndo("keeps its own default-mdb-instance-pool"))
                 .contains(
                         "jms-connection-factory=\"java:jboss/DefaultJMSConnectionFactory\"",
                         "resource-adapter-name=\"broker-ear.ear#")
-                .doesNotContain("reprise.jndi.managed", "reprise.jndi.unmanaged", "reprise-mdb-pool");
+                .doesNotContain(
+                        "reprise.jndi.managed",
+                        "reprise.jndi.unmanaged",
+                        "reprise-mdb-pool",
+                        "RecoveryEnvironmentBean");
     }
 
     @Test

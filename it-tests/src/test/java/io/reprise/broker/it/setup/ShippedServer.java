@@ -109,6 +109,20 @@ public final class ShippedServer implements AutoCloseable {
         }
     }
 
+    /** Returns the line of the configuration that has the transaction node identifier. */
+    String nodeIdentifier() throws IOException {
+        return configuration().stream()
+                .filter(line -> line.contains(" node-identifier="))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns what an uninstallation restores. */
+    List<String> configurationWithoutNodeIdentifier() throws IOException {
+        String identifier = nodeIdentifier();
+        return configuration().stream().filter(line -> !line.equals(identifier)).toList();
+    }
+
     /** Replaces text in the configuration file of the stopped server. */
     public static void editConfiguration(String text, String replacement) throws IOException {
         Path file = HOME.resolve("standalone/configuration/standalone-full.xml");

@@ -35,6 +35,7 @@ class UpgradeInstallIT {
             broker.awaitReady(Duration.ofMinutes(2));
             broker.createQueue("orders", openQueue(Map.of()));
             broker.sendToQueue("orders", "tea");
+            String identifier = server.nodeIdentifier();
 
             ShippedServer.ProgramResult upgrade = current.install(
                     server,
@@ -47,6 +48,7 @@ class UpgradeInstallIT {
                             "upgrade from " + Release.last().name(),
                             "only a backup leads back",
                             "a message was stored");
+            assertThat(server.nodeIdentifier()).isEqualTo(identifier);
             Cli cli = Cli.at(ShippedServer.HTTP_URI, Installation.USER, Installation.PASSWORD);
             assertThat(cli.run("status").ok()).contains("Format level 7").doesNotContain("finalize", "unknown-");
             assertThat(cli.run("consume orders --count 1").ok()).isEqualTo("tea\n");

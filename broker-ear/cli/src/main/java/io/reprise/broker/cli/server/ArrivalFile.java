@@ -1,7 +1,11 @@
 package io.reprise.broker.cli.server;
 
+import io.reprise.broker.cli.connection.BrokerHttp;
+import io.reprise.broker.cli.connection.Semp;
 import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.model.spi.transfer.ArtemisDrain;
+import io.reprise.broker.model.spi.transfer.EndpointKey;
+import io.reprise.broker.model.vpn.Broker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,28 +21,16 @@ record ArrivalFile(ServerTarget target) {
     }
 
     /** Writes the file for a first deployment, and removes it if that fails. */
-    void announce(ServerState state, boolean hold, Deployment deployment) throws IOException, InterruptedException {
-        if (state.hasBroker()) {
-            if (hold) {
-                target.report(
-                        "Warning",
-                        "the broker is installed already, so no hold begins. Use 'reprise migrate drain --hold'");
-            }
+    void announce(ServerState state, Deployment deployment) throws IOException, InterruptedException {
+        if (state.hasBroker() || target.isDryRun()) {
             deployment.run();
             return;
         }
-        if (hold) {
-            target.begin("Messages", "hold new ones until 'reprise migrate drain' has moved Artemis's");
-        }
-        if (!target.isDryRun()) {
-            Files.writeString(path(), hold ? ArtemisDrain.HOLD : "");
-        }
+        Files.writeString(path(), "");
         try {
             deployment.run();
         } catch (CommandFailure failure) {
-            if (!target.isDryRun()) {
-                Files.deleteIfExists(path());
-            }
+            Files.deleteIfExists(path());
             throw failure;
         }
     }
@@ -50,6 +42,14 @@ record ArrivalFile(ServerTarget target) {
                 return;
             }
             Thread.sleep(POLL_MILLIS);
+        }
+    }
+
+    /** The broker keeps new messages behind those that wait in Artemis, so their consumers get none until the drain. */
+    void reportHolds(BrokerHttp http) {
+        String staging = "queueName==" + EndpointKey.STAGING_PREFIX + "*";
+        if (!new Semp(http, Broker.DEFAULT_VPN).list("/queues", staging, 1).isEmpty()) {
+            target.leave("run 'reprise migrate drain'. Messages wait in Artemis, and new ones are held behind them");
         }
     }
 

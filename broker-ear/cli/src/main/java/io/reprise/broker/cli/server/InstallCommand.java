@@ -55,18 +55,13 @@ public final class InstallCommand implements Runnable {
                     "Keep the database usable by the previous release until 'reprise upgrade finalize'. Not in an upgrade from 1.x.")
     private boolean holdFormatLevel;
 
-    @Option(
-            names = "--hold-until-drained",
-            description =
-                    "Keep new messages behind those that wait in Artemis, until 'reprise migrate drain' has moved these.")
-    private boolean holdUntilDrained;
-
     @Spec
     private @Nullable CommandSpec options;
 
     private final Session session;
     private final ProductionServer productionServer;
     private Optional<ProductionVpns> productionVpns = Optional.empty();
+    private String identifierCommand = "";
     private boolean brokerWorks;
 
     public InstallCommand(Session session) {
@@ -94,13 +89,13 @@ public final class InstallCommand implements Runnable {
     private void completeProvisioned(ServerState state) throws IOException, InterruptedException {
         for (var option :
                 Objects.requireNonNull(options).commandLine().getParseResult().matchedOptions()) {
-            if (option.longestName().matches("--(db-.*|driver|mode|hold-.*|keep-on-failure)")) {
+            if (option.longestName().matches("--(db-.*|driver|mode|hold-format-level|keep-on-failure)")) {
                 throw ExitCode.USAGE.failure(option.longestName() + " does not apply to a provisioned server.");
             }
         }
         String address = target.runningAt()
                 .orElseThrow(() -> ExitCode.UNAVAILABLE.failure("Start this provisioned server first."));
-        if (state.property(ProductionProperty.RECOVERY_PERIOD.name()).isEmpty()) {
+        if (state.property(ProductionProperty.OUTAGE_EXCEPTIONS.name()).isEmpty()) {
             target.leave("add the layer reprise-production to the server's build");
         }
         Administrator administrator = administrator(state);
@@ -121,6 +116,8 @@ public final class InstallCommand implements Runnable {
             target.report("Database", "is not checked, because only the server can resolve the datasource's values");
         }
         boolean lacksDatabase = database.isPresent() && !database.get().check();
+        identifierCommand =
+                new NodeIdentifier(state, target.runningAt().isPresent()).plan(target, state.hasBroker() && !deployed);
         if (production) {
             planProduction(state, administrator, deployed);
         }
@@ -138,9 +135,11 @@ public final class InstallCommand implements Runnable {
         target.begin(
                 "Passwords", "keep other users from reading " + target.wildFly().configuration(""));
         try {
-            new ArrivalFile(target).announce(state, holdUntilDrained, () -> {
+            new ArrivalFile(target).announce(state, () -> {
                 configure(state, database, change, ear);
-                productionServer.finish();
+                if (productionServer.finish() || !state.isSetUp() || !identifierCommand.isEmpty()) {
+                    leaveRestart();
+                }
                 addUser(state, administrator, hasUser);
                 check(state, database, administrator);
             });
@@ -148,6 +147,15 @@ public final class InstallCommand implements Runnable {
             throw state.isSetUp() || state.hasBroker() ? failure : undoFirstInstallation(failure);
         } finally {
             target.restrictPasswordFiles();
+        }
+    }
+
+    /** The transaction manager reads its identifier and its recovery period only when the process starts. */
+    private void leaveRestart() {
+        if (target.runningAt().isPresent() && !target.isDryRun()) {
+            target.leave("stop and start the server"
+                    + (identifierCommand.isEmpty() ? "" : " before you deploy an application")
+                    + ". A reload does not apply all of its new settings");
         }
     }
 
@@ -275,7 +283,7 @@ public final class InstallCommand implements Runnable {
         } else if (target.begin("Broker", change) && !besideApplications) {
             commands.append(deploy);
         }
-        commands.append(productionServer.identifierCommand());
+        commands.append(identifierCommand);
         if (!commands.isEmpty()) {
             Map<String, String> values = new HashMap<>(Map.of("reprise.mode", chosenMode));
             database.map(datasource::scriptValues).ifPresent(values::putAll);
@@ -361,6 +369,7 @@ public final class InstallCommand implements Runnable {
             target.report("Check", "a message was stored, received and acknowledged");
             DatabaseTimes.measure(http).ifPresent(times -> target.report("Database", times.describe()));
             brokerWorks = true;
+            new ArrivalFile(target).reportHolds(http);
             if (productionVpns.isPresent()) {
                 productionVpns.get().apply(http);
             }

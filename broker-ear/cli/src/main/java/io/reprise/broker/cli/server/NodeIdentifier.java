@@ -17,6 +17,25 @@ record NodeIdentifier(ServerState state, boolean running) {
     private static final String STOCK_STORE = "not(//use-journal-store | //subsystem[core-environment]/jdbc-store"
             + " | //object-store[@path!='tx-object-store' or @relative-to!='jboss.server.data.dir'])";
 
+    /**
+     * Reports what becomes of the identifier, and returns the command that changes it, if any. That must follow any reload, because only a
+     * restart applies the identifier to all of the transaction manager.
+     */
+    String plan(ServerTarget target, boolean upgrade) throws IOException {
+        if (upgrade || isChosen()) {
+            target.report("Server", "keeps the transaction node identifier");
+            return "";
+        }
+        Optional<String> obstacle = obstacle();
+        if (obstacle.isPresent()) {
+            target.leave(
+                    "unless you start the server with jboss.tx.node.id, it keeps the default node identifier, because "
+                            + obstacle.get());
+            return "";
+        }
+        return target.begin("Server", "generate a transaction node identifier") ? command() : "";
+    }
+
     /** A cluster node does not start without an identifier of its own. */
     boolean isChosen() {
         return state.isClusterNode()

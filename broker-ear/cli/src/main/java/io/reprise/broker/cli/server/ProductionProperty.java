@@ -4,9 +4,6 @@ import java.util.List;
 
 /** A system property of {@code --production}. The Galleon layer {@code reprise-production} has the same. */
 record ProductionProperty(String name, String value) {
-    static final ProductionProperty RECOVERY_PERIOD =
-            new ProductionProperty("RecoveryEnvironmentBean.periodicRecoveryPeriod", "10");
-
     static final ProductionProperty OUTAGE_EXCEPTIONS = new ProductionProperty(
             "reprise.outageExceptions",
             "java.net.SocketException,java.net.SocketTimeoutException,java.net.http.HttpTimeoutException");

@@ -11,17 +11,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The production settings that WildFly lacks: system properties, a transaction node identifier and the heap. */
+/** The production settings that WildFly lacks: system properties and the heap. */
 final class ProductionServer {
     private static final Pattern STOCK_HEAP = Pattern.compile("(?i)(JBOSS_JAVA_SIZING=\"?-Xms64m) -Xmx512m");
 
-    /** Narayana accepts the period under several names. */
-    private static final String ANY_RECOVERY_PERIOD =
-            "//system-properties/property[contains(@name, '.periodicRecoveryPeriod')]/@name";
-
     private final ServerTarget target;
     private final StringBuilder propertyCommands = new StringBuilder();
-    private String identifierCommand = "";
     private boolean raisesHeap;
 
     ProductionServer(ServerTarget target) {
@@ -30,9 +25,7 @@ final class ProductionServer {
 
     /** Reports the changes. Without this call, or in a dry run, the other methods make none. */
     void plan(ServerState state) throws IOException {
-        planIdentifier(new NodeIdentifier(state, target.runningAt().isPresent()));
-        planProperty(state, ProductionProperty.RECOVERY_PERIOD, state.text(ANY_RECOVERY_PERIOD));
-        ProductionProperty.OF_BROKER.forEach(property -> planProperty(state, property, property.name()));
+        ProductionProperty.OF_BROKER.forEach(property -> planProperty(state, property));
         planHeap(target.wildFly().javaOptionsFile());
         if (state.isClusterNode()) {
             target.leave(
@@ -40,25 +33,11 @@ final class ProductionServer {
         }
     }
 
-    private void planIdentifier(NodeIdentifier identifier) throws IOException {
-        if (identifier.isChosen()) {
-            target.report("Production", "keeps the transaction node identifier");
-            return;
-        }
-        Optional<String> obstacle = identifier.obstacle();
-        if (obstacle.isPresent()) {
-            target.leave(
-                    "unless you start the server with jboss.tx.node.id, it keeps the default node identifier, because "
-                            + obstacle.get());
-        } else if (target.begin("Production", "generate a transaction node identifier")) {
-            identifierCommand = NodeIdentifier.command();
-        }
-    }
-
-    private void planProperty(ServerState state, ProductionProperty property, String existingName) {
-        Optional<String> existing = property.isIn(state) ? Optional.of(property.value()) : state.property(existingName);
+    private void planProperty(ServerState state, ProductionProperty property) {
+        Optional<String> existing =
+                property.isIn(state) ? Optional.of(property.value()) : state.property(property.name());
         if (existing.isPresent()) {
-            target.report("Production", "keeps " + existingName + "=" + existing.get());
+            target.report("Production", "keeps " + property.name() + "=" + existing.get());
         } else if (target.begin("Production", "set " + property.name() + "=" + property.value())) {
             propertyCommands.append(property.addCommand());
         }
@@ -79,21 +58,12 @@ final class ProductionServer {
         return propertyCommands.toString();
     }
 
-    /** It must follow any reload, because only a restart applies the identifier to all of the transaction manager. */
-    String identifierCommand() {
-        return identifierCommand;
-    }
-
-    /** Completes the changes, once the commands have run. */
-    void finish() throws IOException {
+    /** Completes the changes, once the commands have run. Returns whether there were any. */
+    boolean finish() throws IOException {
         if (raisesHeap) {
             raiseHeap();
         }
-        if (target.runningAt().isPresent() && (raisesHeap || !(propertyCommands + identifierCommand).isEmpty())) {
-            target.leave("stop and start the server"
-                    + (identifierCommand.isEmpty() ? "" : " before you deploy an application")
-                    + ". A reload does not apply all of its new settings");
-        }
+        return raisesHeap || !propertyCommands.isEmpty();
     }
 
     private void raiseHeap() throws IOException {

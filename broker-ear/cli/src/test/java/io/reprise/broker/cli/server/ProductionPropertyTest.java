@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ProductionPropertyTest {
@@ -20,8 +19,7 @@ class ProductionPropertyTest {
         assertThat(PROPERTY.matcher(Files.readString(LAYER))
                         .results()
                         .map(match -> match.group(1) + "=" + match.group(2)))
-                .containsExactlyInAnyOrderElementsOf(Stream.concat(
-                                Stream.of(ProductionProperty.RECOVERY_PERIOD), ProductionProperty.OF_BROKER.stream())
+                .containsExactlyInAnyOrderElementsOf(ProductionProperty.OF_BROKER.stream()
                         .map(property -> property.name() + "=" + property.expression())
                         .toList());
     }

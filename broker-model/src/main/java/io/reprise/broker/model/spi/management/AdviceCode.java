@@ -9,14 +9,14 @@ public enum AdviceCode {
     READ_ONLY_ADMIN("Revoke READ_ONLY ADMIN from the broker's database user.", "backup.md#switch-over-to-a-replica"),
     TOO_FEW_CONNECTIONS("Set max_connections above all servers' pools together.", "operations.md#mariadb-settings"),
     DEFAULT_NODE_IDENTIFIER(
-            "Run 'reprise server install --production', or give each server its own jboss.tx.node.id.",
+            "Run 'reprise server install' on the stopped server, or give each server its own jboss.tx.node.id.",
             "installation.md#configure-wildfly"),
     SMALL_HEAP("Run 'reprise server install --production', or start with a heap of 1 GB.", "memory.md"),
     DATASOURCE_UNVALIDATED(
             "Let the datasource validate its connections, with 'reprise server datasource NAME'.",
             "reference/datasources.md"),
     SLOW_XA_RECOVERY(
-            "Run 'reprise server install --production', or set RecoveryEnvironmentBean.periodicRecoveryPeriod to 10.",
+            "Set the system property RecoveryEnvironmentBean.periodicRecoveryPeriod to 10, and restart the server.",
             "redelivery.md#a-restart-of-the-applications-database"),
     ASYNC_PREPARE(
             "Leave CoordinatorEnvironmentBean.asyncPrepare off.", "jakarta-messaging.md#a-beans-two-phase-commit"),

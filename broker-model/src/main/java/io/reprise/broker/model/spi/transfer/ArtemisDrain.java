@@ -8,13 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Moves messages between the default VPN and this server's Artemis (docs/migrating.md). The adapter implements it. Thread-safe. */
 public interface ArtemisDrain {
-    /**
-     * A file in the server's configuration folder by which the installer announces a move. The broker prepares for it, and deletes the file.
-     * Its content is {@link #HOLD} or empty.
-     */
+    /** An empty file in the server's configuration folder by which the installer announces a move. The broker prepares for it, and deletes it. */
     String ARRIVAL_FILE = "reprise-arrival";
-
-    String HOLD = "hold";
 
     enum Mode {
         /** From Artemis. An endpoint's hold ends once Artemis has nothing more for it. */

@@ -32,6 +32,7 @@ final class Drain implements ArtemisDrain {
 
     private final DefaultVpn vpn;
     private final Supplier<List<ArtemisStore>> artemis;
+    private final boolean replaceMode;
     private final Batches batches;
     private final LeftBehindAlarms alarms;
 
@@ -44,6 +45,7 @@ final class Drain implements ArtemisDrain {
     Drain(BrokerSpi broker, Supplier<List<ArtemisStore>> artemis, boolean replaceMode, InstantSource clock) {
         this.vpn = new DefaultVpn(broker);
         this.artemis = artemis;
+        this.replaceMode = replaceMode;
         this.batches = new Batches(vpn, clock);
         this.alarms = new LeftBehindAlarms(vpn, replaceMode, clock);
     }
@@ -81,8 +83,11 @@ final class Drain implements ArtemisDrain {
         }
     }
 
-    /** Prepares the VPN after an installation, before applications send to it. */
-    synchronized void arrive(boolean adoptSubscriptions, boolean hold) {
+    /**
+     * Prepares the VPN after an installation, before applications send to it. In replace mode it copies Artemis's subscriptions, and holds
+     * each destination that has a backlog there. In coexist mode those are still in use.
+     */
+    synchronized void arrive() {
         List<ArtemisStore> stores = artemis.get();
         if (stores.isEmpty()) {
             return;
@@ -92,11 +97,11 @@ final class Drain implements ArtemisDrain {
         DeclarationRefresh.of(vpn.broker()).run(Broker.DEFAULT_VPN);
         Direction direction = new ToReprise(vpn, batches);
         for (Pairing pairing : Pairing.all(stores, List.of())) {
-            if (obstacle(direction, pairing).isEmpty()) {
-                if (adoptSubscriptions && !pairing.endpoint().isQueue()) {
+            if (replaceMode && obstacle(direction, pairing).isEmpty()) {
+                if (!pairing.endpoint().isQueue()) {
                     direction.createTarget(pairing);
                 }
-                if (hold && pairing.artemisMsgs() > 0) {
+                if (pairing.artemisMsgs() > 0) {
                     vpn.transfers().hold(pairing.endpoint());
                 }
             }

@@ -67,9 +67,7 @@ public final class DrainWatch {
     /** Throws while either broker is unavailable. Any other failure must not keep the applications waiting. */
     private void arrive() {
         try {
-            drain.arrive(
-                    ArtemisNames.isReplaceMode(),
-                    Files.readString(arrivalFile).strip().equals(ArtemisDrain.HOLD));
+            drain.arrive();
             Files.delete(arrivalFile);
         } catch (IOException | RuntimeException e) {
             if (e instanceof BrokerException refusal

@@ -24,8 +24,10 @@ import io.reprise.broker.model.spi.transfer.ArtemisDrain.State;
 import io.reprise.broker.model.spi.transfer.EndpointKey;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Broker;
+import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.ra.artemis.ArtemisQueue;
 import io.reprise.broker.ra.jms.ConnectionSettings;
+import io.reprise.broker.ra.jms.DeclaredQueues;
 import io.reprise.broker.ra.jms.RepriseConnectionFactory;
 import jakarta.jms.JMSContext;
 import java.nio.charset.StandardCharsets;
@@ -102,7 +104,7 @@ class DrainTest {
     @ValueSource(booleans = {true, false})
     void expiryIsSuspendedFromAMoveBackUntilTheNextMove(boolean enabled) {
         run(Mode.FORWARD);
-        VpnSettings before = VpnSettings.DEFAULTS.with(VpnAttributes.ENABLED, enabled);
+        VpnSettings before = broker.administration().vpn().settings().with(VpnAttributes.ENABLED, enabled);
         broker.administration().changeVpn(before, -1);
 
         crashAt(3, Mode.BACK);
@@ -155,6 +157,29 @@ class DrainTest {
 
         run(Mode.RELEASE);
         assertThat(inReprise()).endsWith("d", "new");
+    }
+
+    @Test
+    void aMessageThatIsSentAfterTheInstallationFollowsArtemissBacklog() {
+        drain.arrive();
+        new DeclaredQueues(broker.broker(), Caller.management(Broker.DEFAULT_VPN), vpn.connection())
+                .resolveOrCreate("orders", true);
+        broker.vpn()
+                .commit(WorkUnit.publishing(
+                        Message.to(TopicName.queueTopic("orders")).text("d").build()))
+                .orThrow();
+
+        run(Mode.FORWARD);
+
+        assertThat(inReprise()).containsExactly("a", "b", "c", "d");
+    }
+
+    @Test
+    void anInstallationInCoexistModeHoldsNothing() {
+        new Drain(broker.broker(), () -> List.of(artemis), false, InstantSource.system()).arrive();
+
+        assertThat(vpn.endpoints().endpoints(EndpointKind.QUEUE, "", 10))
+                .noneMatch(queue -> queue.name().startsWith(EndpointKey.STAGING_PREFIX));
     }
 
     @Test
@@ -254,7 +279,7 @@ class DrainTest {
         artemis.create("shop.audit", "jms.topic.news", "a = 1\n");
         add("shop.audit", "old");
 
-        drain.arrive(true, false);
+        drain.arrive();
         run(Mode.FORWARD);
         run(Mode.BACK);
 
