@@ -101,6 +101,8 @@ public final class HistoryEraser {
         for (HistoryNote note : HistoryRecords.notes(record)) {
             if (note instanceof HistoryNote.Sent sent) {
                 headers.put(sent.msgId(), sent.headers());
+            } else if (note instanceof HistoryNote.Corrected corrected && isErased(corrected.rootMsgId())) {
+                copies.addLong(corrected.newRootMsgId());
             }
         }
         for (MessageSlot slot : record.messages()) {

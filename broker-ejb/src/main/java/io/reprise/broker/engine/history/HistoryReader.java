@@ -106,39 +106,53 @@ public final class HistoryReader {
         }
     }
 
-    /** The id may be that of a moved message, whose original is further back, or older than the whole history. */
+    /** The id may be that of a moved or corrected message, whose original is further back, or older than the whole history. */
     private void findByMsgId(long msgId) {
         long rootMsgId = msgId;
         long publishedAt = 0;
         HistoryScan scan = scan(extent.start(), extent.end(), true);
         for (MessageHistoryBlock block = scan.next(); block != null && publishedAt == 0; block = scan.next()) {
-            List<MessageSlot> slots = scan.records(block, Set.of(IdHashes.ofMsgId(rootMsgId))).stream()
-                    .flatMap(record -> record.messages().stream())
-                    .toList();
-            for (int i = slots.size() - 1; i >= 0; i--) {
-                if (slots.get(i).msgId() == rootMsgId) {
-                    publishedAt = slots.get(i).alias() == null ? block.startOffset() : 0;
-                    rootMsgId = slots.get(i).rootMsgId();
-                }
+            List<EntryHead> records = scan.records(block, Set.of(IdHashes.ofMsgId(rootMsgId)));
+            for (int i = records.size() - 1; i >= 0; i--) {
+                rootMsgId = originalOf(rootMsgId, records.get(i));
+                publishedAt = publishes(records.get(i), rootMsgId) ? block.startOffset() : publishedAt;
             }
         }
         found.add(new Timeline(core.directory(), rootMsgId));
         followFrom = Math.max(publishedAt, extent.start());
     }
 
+    /** Returns the id itself unless the record moves or corrects the message. */
+    private static long originalOf(long msgId, EntryHead record) {
+        long rootMsgId = msgId;
+        for (MessageSlot slot : record.messages()) {
+            rootMsgId = slot.msgId() == msgId ? slot.rootMsgId() : rootMsgId;
+        }
+        for (HistoryNote note : HistoryRecords.notes(record)) {
+            if (note instanceof HistoryNote.Corrected corrected && corrected.newRootMsgId() == rootMsgId) {
+                return corrected.rootMsgId();
+            }
+        }
+        return rootMsgId;
+    }
+
+    private static boolean publishes(EntryHead record, long msgId) {
+        return record.messages().stream().anyMatch(slot -> slot.msgId() == msgId && slot.alias() == null);
+    }
+
     /** Returns the position before which the next page continues, or 0 if there is none. */
     private long findByHeader(long deadlineMillis) {
         long before = query.resumeAt() == 0 ? extent.end() : Math.min(query.resumeAt(), extent.end());
-        String id = HistoryNote.cut(query.id());
+        List<String> ids = query.spellings().stream().map(HistoryNote::cut).toList();
+        List<Integer> hashes = ids.stream().map(IdHashes::ofHeader).toList();
         HistoryScan scan = scan(extent.start(), before, true);
         for (MessageHistoryBlock block = scan.next(); block != null; block = scan.next()) {
             long position = block.startOffset();
             List<Match> matches = new ArrayList<>();
-            List<EntryHead> records =
-                    query.key() == Key.NONE ? scan.records(block) : scan.records(block, Set.of(IdHashes.ofHeader(id)));
+            List<EntryHead> records = query.key() == Key.NONE ? scan.records(block) : scan.records(block, hashes);
             for (EntryHead record : records) {
                 for (HistoryNote note : HistoryRecords.notes(record)) {
-                    if (position < before && matches(note, id)) {
+                    if (position < before && ids.stream().anyMatch(id -> matches(note, id))) {
                         matches.add(new Match(position, note, record.lastTimeMillis()));
                     }
                     position++;

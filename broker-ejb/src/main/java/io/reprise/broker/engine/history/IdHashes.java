@@ -75,6 +75,8 @@ final class IdHashes {
             addAll(duplicate.headers());
         } else if (note instanceof HistoryNote.Attempt attempt) {
             add(ofMsgId(attempt.msgId()));
+        } else if (note instanceof HistoryNote.Corrected corrected) {
+            add(ofMsgId(corrected.rootMsgId()));
         }
     }
 

@@ -37,6 +37,9 @@ final class Timeline {
     private final long rootMsgId;
     private final EventList events;
 
+    /** Its original id, and those of its corrections. */
+    private final Set<Long> rootMsgIds = new LinkedHashSet<>();
+
     /** Its original id, and those that moves and copies gave it [LOG.md L13]. */
     private final Set<Long> msgIds = new LinkedHashSet<>();
 
@@ -54,6 +57,7 @@ final class Timeline {
     Timeline(EndpointDirectory directory, long rootMsgId) {
         this.rootMsgId = rootMsgId;
         this.events = new EventList(directory);
+        rootMsgIds.add(rootMsgId);
         msgIds.add(rootMsgId);
     }
 
@@ -96,8 +100,9 @@ final class Timeline {
         timeMillis = record.lastTimeMillis();
         List<HistoryNote> notes = HistoryRecords.notes(record);
         List<MessageSlot> aliases = new ArrayList<>();
+        Map<Copy, Long> corrections = corrections(notes);
         for (MessageSlot slot : record.messages()) {
-            if (slot.rootMsgId() == rootMsgId) {
+            if (rootMsgIds.contains(slot.rootMsgId())) {
                 topic = slot.topic();
                 if (slot.alias() == null) {
                     published(slot, notes);
@@ -107,7 +112,12 @@ final class Timeline {
             }
         }
         Map<Copy, Attempt> acknowledgements = applyNotes(notes);
-        removals(record).forEach((copy, reason) -> removed(copy, reason, acknowledgements.get(copy), aliases));
+        corrections.forEach((copy, newRootMsgId) -> corrected(copy, newRootMsgId, aliases));
+        removals(record).forEach((copy, reason) -> {
+            if (!corrections.containsKey(copy)) {
+                removed(copy, reason, acknowledgements.get(copy), aliases);
+            }
+        });
         aliases.forEach(slot -> placed(slot, Type.COPIED));
         // A last-value queue may replace a message in the commit that moves it there.
         removals(record).forEach((copy, reason) -> {
@@ -116,6 +126,35 @@ final class Timeline {
             }
         });
         record.effects().forEach(this::applyToBacklog);
+    }
+
+    /** Adopts the corrections of this message, and returns their roots by the dead letters that they replace. */
+    private Map<Copy, Long> corrections(List<HistoryNote> notes) {
+        Map<Copy, Long> corrections = new LinkedHashMap<>();
+        for (HistoryNote note : notes) {
+            if (note instanceof HistoryNote.Corrected corrected && rootMsgIds.contains(corrected.rootMsgId())) {
+                corrections.put(new Copy(corrected.endpointId(), corrected.msgId()), corrected.newRootMsgId());
+                rootMsgIds.add(corrected.newRootMsgId());
+                msgIds.add(corrected.newRootMsgId());
+            }
+        }
+        return corrections;
+    }
+
+    private void corrected(Copy deadLetter, long newRootMsgId, List<MessageSlot> aliases) {
+        forget(deadLetter);
+        add(Type.CORRECTED, deadLetter, "");
+        aliases.stream()
+                .filter(slot -> slot.rootMsgId() == newRootMsgId)
+                .findFirst()
+                .ifPresent(slot -> {
+                    aliases.remove(slot);
+                    placed(slot, Type.QUEUED);
+                });
+    }
+
+    private void forget(Copy copy) {
+        List.of(waiting, setAside, kept, merged, replayed).forEach(copies -> copies.remove(copy));
     }
 
     private void published(MessageSlot slot, List<HistoryNote> notes) {
@@ -204,11 +243,7 @@ final class Timeline {
 
     /** If the removal is half of a move, this takes the other half from {@code aliases}. */
     private void removed(Copy copy, Removal removal, @Nullable Attempt attempt, List<MessageSlot> aliases) {
-        waiting.remove(copy);
-        setAside.remove(copy);
-        kept.remove(copy);
-        merged.remove(copy);
-        replayed.remove(copy);
+        forget(copy);
         MessageSlot moved = aliases.stream()
                 .filter(slot -> isDeadLetter(slot)
                         ? isFrom(slot, copy) && !cause(removal).isEmpty()
@@ -269,10 +304,14 @@ final class Timeline {
     }
 
     private void applyToBacklog(Effect effect) {
-        if (effect instanceof Effect.ReplayFed fed && Arrays.binarySearch(fed.msgIds(), rootMsgId) >= 0) {
-            Copy copy = new Copy(fed.endpointId(), rootMsgId);
-            replayed.add(copy);
-            add(Type.REPLAYED, copy, "");
+        if (effect instanceof Effect.ReplayFed fed) {
+            rootMsgIds.stream()
+                    .filter(root -> Arrays.binarySearch(fed.msgIds(), root) >= 0)
+                    .map(root -> new Copy(fed.endpointId(), root))
+                    .forEach(copy -> {
+                        replayed.add(copy);
+                        add(Type.REPLAYED, copy, "");
+                    });
         } else if (effect instanceof Effect.ReplayStarted started) {
             for (Copy copy : take(started.endpointId(), List.of(waiting))) {
                 replayStarted(started, copy);

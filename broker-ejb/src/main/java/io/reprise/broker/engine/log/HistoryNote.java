@@ -56,6 +56,13 @@ public sealed interface HistoryNote {
         }
     }
 
+    /**
+     * This entry replaces a dead letter with a corrected message, which has a root of its own.
+     *
+     * @param msgId the dead letter's id on the queue {@code endpointId}
+     */
+    record Corrected(long endpointId, long msgId, long rootMsgId, long newRootMsgId) implements HistoryNote {}
+
     /** The name of an endpoint that this entry deletes. Other entries have only its id. */
     record DeletedName(long endpointId, EndpointKind kind, String name) implements HistoryNote {}
 

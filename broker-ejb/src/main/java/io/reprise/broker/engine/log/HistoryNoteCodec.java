@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.reprise.broker.engine.log.Effect.HistoryNotes;
 import io.reprise.broker.engine.log.HistoryNote.Attempt;
 import io.reprise.broker.engine.log.HistoryNote.Client;
+import io.reprise.broker.engine.log.HistoryNote.Corrected;
 import io.reprise.broker.engine.log.HistoryNote.DeletedName;
 import io.reprise.broker.engine.log.HistoryNote.Duplicate;
 import io.reprise.broker.engine.log.HistoryNote.Headers;
@@ -25,6 +26,7 @@ final class HistoryNoteCodec {
     private static final int DUPLICATE = 2;
     private static final int ATTEMPT = 3;
     private static final int DELETED_NAME = 4;
+    private static final int CORRECTED = 5;
 
     /** Later clients are written in full each time, which keeps the search short. */
     private static final int MAX_NUMBERED_CLIENTS = 32;
@@ -60,6 +62,9 @@ final class HistoryNoteCodec {
         } else if (note instanceof DeletedName deleted) {
             out.writeByte(DELETED_NAME).writeVarLong(deleted.endpointId());
             writeText(out.writeByte(deleted.kind() == EndpointKind.QUEUE ? 1 : 0), deleted.name());
+        } else if (note instanceof Corrected corrected) {
+            out.writeByte(CORRECTED).writeVarLong(corrected.endpointId()).writeVarLong(corrected.msgId());
+            out.writeVarLong(corrected.rootMsgId()).writeVarLong(corrected.newRootMsgId());
         } else {
             throw new AssertionError(note);
         }
@@ -89,6 +94,7 @@ final class HistoryNoteCodec {
                         in.readVarLong(),
                         EntryCodec.readBoolean(in) ? EndpointKind.QUEUE : EndpointKind.TOPIC_ENDPOINT,
                         in.readString());
+            case CORRECTED -> new Corrected(in.readVarLong(), in.readVarLong(), in.readVarLong(), in.readVarLong());
             default ->
                 throw new MalformedWireException("history note " + tag + " is unknown: written by a newer broker");
         };

@@ -14,6 +14,7 @@ import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.Alias;
 import io.reprise.broker.engine.log.BodyLocation;
 import io.reprise.broker.engine.log.Effect.Removal;
+import io.reprise.broker.engine.log.HistoryNote;
 import io.reprise.broker.engine.log.KeyHash;
 import io.reprise.broker.engine.log.MessageKeys;
 import io.reprise.broker.engine.log.MessageSlot;
@@ -149,6 +150,9 @@ final class EditOperation extends Operation {
         long expirationMillis = slot.senderExpirationMillis();
         // Marked as direct, a topic's message takes no position on its topic.
         long rootMsgId = add(message.topic().isQueueTopic() ? slot : slot.asDirect(), draft);
+        draft.history()
+                .add(new HistoryNote.Corrected(
+                        deadQueue.config().id(), original.msgId(), original.rootMsgId(), rootMsgId));
         Placement placement = AdmissionCheck.placement(
                 source,
                 PartitionKey.on(source, KeyHash.of(message), 0),

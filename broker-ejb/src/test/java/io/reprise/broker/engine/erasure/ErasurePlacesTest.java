@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.erasure;
 
+import io.reprise.broker.model.management.EndpointMessages;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.LargeMessages;
@@ -194,6 +196,26 @@ class ErasurePlacesTest extends ErasureFixture {
 
         assertGone();
         assertThat(isStored(KEPT)).isTrue();
+    }
+
+    @Test
+    void historyOfACorrectionGoesWithThatOfItsOriginal() {
+        long msgId = publish(of(GONE, "t"));
+        broker.administration.messages(EndpointKind.QUEUE, "q").deadLetter("");
+        EndpointMessages dead = broker.administration.messages(EndpointKind.QUEUE, DEAD);
+        dead.editAndRetry(dead.after(0, 1).get(0).msgId(), GONE + " again");
+        try (var flow = broker.bind("q");
+                ConsumerSession session = flow.openSession()) {
+            fail(TestVpn.next(session));
+        }
+
+        erase(byId(msgId));
+
+        assertThat(broker.administration.messageHistory(MessageHistoryQuery.msgId(msgId)).histories())
+                .singleElement()
+                .asString()
+                .contains("Failed on queue 'q'")
+                .doesNotContain(GONE);
     }
 
     @Test

@@ -186,6 +186,28 @@ class MessageEventsTest extends HistoryFixture {
     }
 
     @Test
+    void followsADeadLetterThroughItsCorrections() {
+        long published = publish(order("order-1"));
+        long first = correct(published, "six");
+        long second = correct(first, "6");
+        consumeAll("q");
+
+        MessageHistory history = history("order-1");
+        assertThat(history.summary()).isEqualTo("Published, dead-lettered twice, corrected twice, acknowledged");
+        assertThat(history.outcomes())
+                .extracting(EndpointOutcome::description)
+                .containsExactly("acknowledged on 'q'", "corrected on '#DEAD_MSG_QUEUE'");
+        for (String id : List.of(Long.toString(first), Long.toString(second), " order-1\t")) {
+            assertThat(find(MessageHistoryQuery.anyId(id))).as(id).containsExactly(history);
+        }
+    }
+
+    private long correct(long msgId, String text) {
+        messages("q").act(msgId, new MessageAction.DeadLetter(), Duration.ZERO);
+        return messages(DMQ).editAndRetry(messages(DMQ).after(0, 1).get(0).msgId(), text);
+    }
+
+    @Test
     void namesADeletedEndpointAndNotItsSuccessor() {
         publish(order("a"));
         broker.administration.deleteEndpoint(EndpointKind.QUEUE, "q");

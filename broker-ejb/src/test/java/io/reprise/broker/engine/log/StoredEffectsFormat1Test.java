@@ -88,6 +88,13 @@ class StoredEffectsFormat1Test {
         assertStoredAs("effect-" + tag + "-format-1.hex", List.of(), effects);
     }
 
+    @Test
+    void readsAndWritesTheNoteOfACorrection() throws IOException {
+        HistoryNote note = new HistoryNote.Corrected(300, 900_001, 900_000, 1_000_001);
+
+        assertStoredAs("history-correction-format-1.hex", List.of(), List.of(new Effect.HistoryNotes(List.of(note))));
+    }
+
     /** Also pins the hash functions, because a key must find the digests that earlier versions stored. */
     @Test
     void readsAndWritesTheKeysOfAMessage() throws IOException {

@@ -58,7 +58,9 @@ public record MessageEvent(
         /** A later message with the same key took its place. */
         REPLACED("Replaced on %s"),
         /** The broker removed it without dead-lettering it. */
-        DISCARDED("Discarded from %s");
+        DISCARDED("Discarded from %s"),
+        /** An operator replaced the dead letter with a corrected message, whose events follow. */
+        CORRECTED("Corrected and retried from %s");
 
         private final String sentence;
 

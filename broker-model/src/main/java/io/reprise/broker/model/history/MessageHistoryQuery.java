@@ -6,6 +6,7 @@ import io.reprise.broker.model.search.MessageSearch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Asks for the histories of the messages with an id. The factory methods ask for the first 100.
@@ -28,6 +29,7 @@ public record MessageHistoryQuery(Key key, String id, long resumeAt, int limit, 
         MESSAGE_ID,
         /** The broker's id on any endpoint as a number, or the replication group message id. */
         MSG_ID,
+        /** Any of these, with or without the white space around it, as a person pastes it. */
         ANY,
         /** Every message matches, and the id is empty. */
         NONE
@@ -73,20 +75,30 @@ public record MessageHistoryQuery(Key key, String id, long resumeAt, int limit, 
         return new MessageHistoryQuery(key, id, position, limit, timeLimit);
     }
 
+    /** Returns the texts that a header may equal. */
+    public List<String> spellings() {
+        return key == Key.ANY && !id.isBlank()
+                ? Stream.of(id, id.strip()).distinct().toList()
+                : List.of(id);
+    }
+
     /** Returns the kinds of id by which this query found a history; none if it asks for no id. */
     public List<Key> matchedBy(MessageHistory history) {
         if (key != Key.ANY) {
             return key == Key.NONE ? List.of() : List.of(key);
         }
-        String recorded = id.substring(0, Math.min(id.length(), RECORDED_CHARACTERS));
+        List<String> recorded = spellings().stream()
+                .map(each -> each.substring(0, Math.min(each.length(), RECORDED_CHARACTERS)))
+                .toList();
+        String messageId = history.messageId().replaceFirst("^ID:", "");
         List<Key> kinds = new ArrayList<>();
-        if (history.correlationId().equals(recorded)) {
+        if (recorded.contains(history.correlationId())) {
             kinds.add(Key.CORRELATION_ID);
         }
-        if (history.messageId().replaceFirst("^ID:", "").equals(recorded.replaceFirst("^ID:", ""))) {
+        if (recorded.stream().anyMatch(each -> each.replaceFirst("^ID:", "").equals(messageId))) {
             kinds.add(Key.MESSAGE_ID);
         }
-        if (kinds.isEmpty() || id.equals(Long.toString(history.msgId()))) {
+        if (kinds.isEmpty() || id.strip().equals(Long.toString(history.msgId()))) {
             kinds.add(Key.MSG_ID);
         }
         return List.copyOf(kinds);
