@@ -29,7 +29,15 @@ public sealed interface RoutingDecision {
             boolean logged,
             MessageKeys keys,
             List<HistoryNote.Skip> skips)
-            implements RoutingDecision {}
+            implements RoutingDecision {
+
+        /** A topic needs no subscriber, but the sender to a queue expects it to keep the message. */
+        public boolean isDiscardedByQueue() {
+            return placements.isEmpty()
+                    && !keys.cancels()
+                    && message.message().topic().isQueueTopic();
+        }
+    }
 
     /**
      * The message was accepted before. It is acknowledged and dropped.

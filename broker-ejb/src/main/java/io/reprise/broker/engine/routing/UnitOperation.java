@@ -164,11 +164,13 @@ final class UnitOperation extends Operation {
         }
         long firstMsgId = 0;
         int stored = 0;
+        int discarded = 0;
         for (RoutingDecision next : planned) {
             if (next instanceof RoutingDecision.Accepted accepted) {
                 MessageSlot slot = acceptor.place(acceptor.buildSlot(accepted, draft), draft);
                 firstMsgId = firstMsgId == 0 ? slot.msgId() : firstMsgId;
                 stored++;
+                discarded += accepted.isDiscardedByQueue() ? 1 : 0;
                 if (send != null && !isAnsweredEarly()) {
                     send.admitted(slot.placements());
                 }
@@ -191,7 +193,7 @@ final class UnitOperation extends Operation {
         if (ticket != null) {
             TicketDecider.commit(ticket, draft);
         }
-        draft.include(this, stored == 0 ? Outcomes.DONE : new Stored(firstMsgId, stored));
+        draft.include(this, stored == 0 ? Outcomes.DONE : new Stored(firstMsgId, stored, discarded));
         admitted(stored);
         return true;
     }

@@ -11,8 +11,14 @@ public sealed interface CommitOutcome {
      *
      * @param firstMsgId the id of its first message, which the other ids follow consecutively; 0 if it published none
      * @param messages the number of ids assigned; a dropped duplicate gets no id
+     * @param discarded how many of them were sent to a queue, and kept by no endpoint. A queue's selector drops a message without
+     *     an error, and so can a full or disabled queue
      */
-    record Stored(long firstMsgId, int messages) implements CommitOutcome {}
+    record Stored(long firstMsgId, int messages, int discarded) implements CommitOutcome {
+        public Stored(long firstMsgId, int messages) {
+            this(firstMsgId, messages, 0);
+        }
+    }
 
     /**
      * The work unit has passed all checks, and the next commit will store it. This is the result of a non-persistent

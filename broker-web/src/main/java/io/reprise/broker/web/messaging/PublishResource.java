@@ -99,6 +99,9 @@ public final class PublishResource extends EngineResource {
     /** Returns the body of the response for a guaranteed message, or throws why it was not confirmed. */
     static byte[] result(CommitOutcome outcome) {
         CommitOutcome.Stored stored = outcome.orThrow();
+        if (stored.discarded() > 0) {
+            return JsonText.writeObject(Map.of("msgId", stored.firstMsgId(), "discarded", true));
+        }
         return JsonText.writeObject(
                 stored.messages() == 0 ? Map.of("duplicate", true) : Map.of("msgId", stored.firstMsgId()));
     }

@@ -3,6 +3,7 @@ package io.reprise.broker.web.messaging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.json.MessageDocument;
 import io.reprise.broker.model.message.Message;
@@ -14,8 +15,10 @@ import io.reprise.broker.model.spi.memory.MemoryBudget;
 import io.reprise.broker.model.spi.memory.MemoryUse;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestResponse;
+import jakarta.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -28,6 +31,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PublishShortcutTest {
     @RegisterExtension
     final HttpServer server = new HttpServer().withQueue();
+
+    @Test
+    void saysThatAQueueDidNotKeepAMessage() {
+        server.engine().changeEndpoint(EndpointKind.QUEUE, "q", Map.of("selector", "JMSPriority = 7"));
+
+        for (String accept : List.of("*/*", "*/*;q=0.5")) {
+            assertThat(post("client", "default/QUEUE/q", "Solace-Priority", "1", accept)
+                            .json())
+                    .containsEntry("discarded", JsonValue.TRUE);
+            assertThat(post("client", "default/QUEUE/q", "Solace-Priority", "7", accept)
+                            .json())
+                    .containsOnlyKeys("msgId");
+            assertThat(post("client", "default/TOPIC/none", "Solace-Priority", "7", accept)
+                            .json())
+                    .containsOnlyKeys("msgId");
+        }
+    }
 
     @ParameterizedTest
     @CsvSource({

@@ -209,8 +209,9 @@ final class MessagingOperations {
         Map<String, Schema<?>> schemas = new LinkedHashMap<>();
         schemas.put(
                 "Published",
-                Fields.of("The result of a send. Exactly one field is present.")
+                Fields.of("The result of a send. Exactly one of msgId, direct and duplicate is present.")
                         .number("msgId", "The id under which it is stored.")
+                        .flag("discarded", "The message was sent to a queue, and no endpoint kept it.")
                         .flag("direct", "The message was accepted as direct.")
                         .flag("duplicate", "This publisher sequence was already stored.")
                         .schema());
@@ -292,6 +293,7 @@ final class MessagingOperations {
                 .text("closure", "The publisher's correlation text, or the time of receipt in milliseconds.")
                 .text("traceparent", "The publisher's W3C trace context, if any.")
                 .text("tracestate", "The vendor entries of that context, if any.")
+                .number("published_millis", "When the broker received the message, in Unix milliseconds.")
                 .flag("retained", "As published.")
                 .flag("compressed", "Always false.")
                 .number("epoch", "The epoch of the subject's sequence.")

@@ -18,12 +18,13 @@ final class OutcomeCodec {
             return out.writeByte(0)
                     .writeVarLong(stored.firstMsgId())
                     .writeVarInt(stored.messages())
+                    .writeVarInt(stored.discarded())
                     .toByteArray();
         }
         return OTHERS.write(out.writeByte(1), outcome).toByteArray();
     }
 
     static CommitOutcome read(WireReader in) {
-        return in.readByte() == 0 ? new Stored(in.readVarLong(), in.readVarInt()) : OTHERS.read(in);
+        return in.readByte() == 0 ? new Stored(in.readVarLong(), in.readVarInt(), in.readVarInt()) : OTHERS.read(in);
     }
 }
