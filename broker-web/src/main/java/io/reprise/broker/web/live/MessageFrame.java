@@ -25,6 +25,7 @@ final class MessageFrame {
         putContent(json, published);
         String closure = published.closure();
         json.put("closure", closure == null ? String.valueOf(message.publishedMillis()) : closure);
+        json.put("published_millis", message.publishedMillis());
         json.put("retained", published.retained());
         json.put("compressed", false);
         json.put("epoch", message.position().epoch());

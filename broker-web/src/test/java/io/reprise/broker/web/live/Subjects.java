@@ -58,8 +58,9 @@ record Subjects(TestEngine engine) {
                     .retained(seq == 3)
                     .build());
         }
-        return ("'message_type':'SNAPSHOT','content':'142','closure':'c3','retained':true,'compressed':false,'epoch':"
-                        + epoch("/a") + ",'seq':3,'qos':'GUARANTEED','head_epoch':" + epoch("/a") + ",'head_seq':9")
+        return ("'message_type':'SNAPSHOT','content':'142','closure':'c3','published_millis':"
+                        + engine.now().toEpochMilli() + ",'retained':true,'compressed':false,'epoch':" + epoch("/a")
+                        + ",'seq':3,'qos':'GUARANTEED','head_epoch':" + epoch("/a") + ",'head_seq':9")
                 .replace('\'', '"');
     }
 
