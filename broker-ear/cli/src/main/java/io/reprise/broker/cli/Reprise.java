@@ -57,6 +57,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -76,7 +77,11 @@ public final class Reprise {
 
     public static void main(String[] arguments) {
         // System.out would hide write errors, and consume must not acknowledge what it could not write.
-        var terminal = new Terminal(System.in, new FileOutputStream(FileDescriptor.out), System.err, System.console());
+        var terminal = new Terminal(
+                System.in,
+                new FileOutputStream(FileDescriptor.out),
+                System.err,
+                Optional.ofNullable(System.console()).map(Terminal.User::at).orElse(null));
         System.exit(run(arguments, System.getenv(), terminal));
     }
 
@@ -86,7 +91,7 @@ public final class Reprise {
         return run(arguments, environment, new Terminal(in, out, err, null));
     }
 
-    private static int run(String[] arguments, Map<String, String> environment, Terminal terminal) {
+    static int run(String[] arguments, Map<String, String> environment, Terminal terminal) {
         // The JVM decodes arguments by the locale, and replaces the bytes that it cannot decode.
         if (Stream.of(arguments).anyMatch(argument -> argument.contains("\uFFFD"))) {
             terminal.note(

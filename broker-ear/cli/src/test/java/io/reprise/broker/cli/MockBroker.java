@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.reprise.broker.cli.terminal.Terminal;
 import io.reprise.broker.model.build.BuildInfo;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -91,6 +92,15 @@ public final class MockBroker implements AfterEachCallback {
 
     public String run(int exitCode, String command, String input) {
         return runWith(Map.of("REPRISE_URL", url(), "REPRISE_TOKEN", "t"), exitCode, command, input);
+    }
+
+    /** Runs the command in a terminal, and returns its exit code. */
+    public int runFor(Terminal.User user, String command, String input) {
+        var out = new ByteArrayOutputStream();
+        return Reprise.run(
+                command.split(" "),
+                Map.of("REPRISE_URL", url(), "REPRISE_TOKEN", "t"),
+                new Terminal(new ByteArrayInputStream(input.getBytes(UTF_8)), out, out, user));
     }
 
     /** Like {@link #run}, with only these environment variables. */

@@ -178,7 +178,8 @@ final class SettingLosses {
         DataLoss loss = DataLoss.of(core.store().vpn(), limit + " deletes", count, Kind.LOGGED_MESSAGES);
         List<String> points = epoch.state(RestorePointCatalog.class).brokenByTrim(cut.throughMsgId());
         losses.add(BrokenPoints.describe(points)
-                .map(broken -> new DataLoss(loss.vpn(), loss.kind(), count, loss.description() + " " + broken + "."))
+                .map(broken -> new DataLoss(
+                        loss.vpn(), loss.kind(), loss.cause(), count, loss.description() + " " + broken + "."))
                 .orElse(loss));
     }
 

@@ -5,10 +5,11 @@ import java.util.Locale;
 /**
  * Stored data that a change of the configuration destroys, counted when the change is planned.
  *
+ * @param cause identifies the loss, so that two plans can be compared
  * @param count in the unit of the kind
  * @param description names the object, the amount, the cause and any restore points that break. The wording may change
  */
-public record DataLoss(String vpn, Kind kind, long count, String description) {
+public record DataLoss(String vpn, Kind kind, String cause, long count, String description) {
     /** What is counted. */
     public enum Kind {
         MESSAGES("message", "messages"),
@@ -37,6 +38,7 @@ public record DataLoss(String vpn, Kind kind, long count, String description) {
         return new DataLoss(
                 vpn,
                 kind,
+                vpn + ": " + cause + " " + kind.plural,
                 count,
                 "VPN '" + vpn + "': " + cause + " " + count + " " + (count == 1 ? kind.singular : kind.plural) + ".");
     }

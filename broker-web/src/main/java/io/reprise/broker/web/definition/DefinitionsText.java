@@ -65,6 +65,8 @@ final class DefinitionsText {
                 loss.vpn(),
                 "kind",
                 loss.kind().slug(),
+                "cause",
+                loss.cause(),
                 "count",
                 loss.count(),
                 "description",

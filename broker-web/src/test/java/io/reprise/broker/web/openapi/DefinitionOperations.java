@@ -120,6 +120,7 @@ final class DefinitionOperations {
                                 Arrays.stream(DataLoss.Kind.values())
                                         .map(DataLoss.Kind::slug)
                                         .toArray(String[]::new))
+                        .text("cause", "Identifies the loss, so that two plans can be compared.")
                         .number("count", "How many.")
                         .text("description", "A sentence that names the object, the amount and the cause.")
                         .schema());

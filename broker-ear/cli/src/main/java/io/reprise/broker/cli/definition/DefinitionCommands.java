@@ -42,8 +42,12 @@ public record DefinitionCommands(Session session) {
         private boolean pruneMessages;
 
         String query() {
+            return query(pruneMessages);
+        }
+
+        String query(boolean withMessages) {
             return "?onConflict=" + BrokerHttp.encode(onConflict) + "&prune=" + prune + "&pruneMessages="
-                    + pruneMessages;
+                    + withMessages;
         }
     }
 
@@ -82,6 +86,7 @@ public record DefinitionCommands(Session session) {
         }
         JsonObject plan = send(options.query() + "&dryRun=true", document, "");
         requireNoProblems(plan);
+        String query = options.query();
         if (Fields.number(plan, "changeCount") + Fields.number(plan, "deleteCount") > 0) {
             session.preview(terminal -> preview(plan, options, terminal));
             List<String> consumers = AffectedConsumers.sentences(plan);
@@ -89,21 +94,32 @@ public record DefinitionCommands(Session session) {
                     .collect(Collectors.joining(" ")));
             if (!session.asks()) {
                 consumers.forEach(sentence -> session.terminal().note("Warning: " + sentence));
+            } else if (GrownLosses.confirm(session, Losses.rows(plan), () -> currentLosses(options, document))
+                    .isEmpty()) {
+                // The broker itself then refuses to delete a message that arrives at the last moment.
+                query = options.query(false);
             }
         }
         // The ETag fails the import if the configuration changed after the plan. A proxy may weaken it.
-        print(send(options.query(), document, current.etag().replaceFirst("^W/", "")));
+        print(send(query, document, current.etag().replaceFirst("^W/", "")));
+    }
+
+    private List<JsonObject> currentLosses(Import options, byte[] document) {
+        return Losses.rows(Fields.child(put(options.query() + "&dryRun=true", document, ""), "data"));
     }
 
     private JsonObject send(String query, byte[] document, String etag) {
+        JsonObject envelope = put(query, document, etag);
+        // Every import is planned first, so its warnings come before the question.
+        return Fields.child(query.endsWith("dryRun=true") ? session.warn(envelope) : envelope, "data");
+    }
+
+    private JsonObject put(String query, byte[] document, String etag) {
         Map<String, String> headers = new HashMap<>(Map.of("Content-Type", "application/json"));
         if (!etag.isEmpty()) {
             headers.put("If-Match", etag);
         }
-        JsonObject envelope =
-                session.http().send("PUT", path() + query, headers, document).json();
-        // Every import is planned first, so its warnings come before the question.
-        return Fields.child(query.endsWith("dryRun=true") ? session.warn(envelope) : envelope, "data");
+        return session.http().send("PUT", path() + query, headers, document).json();
     }
 
     private String path() {

@@ -14,11 +14,13 @@ import java.util.Map;
 public final class Losses {
     private Losses() {}
 
+    static List<JsonObject> rows(JsonObject plan) {
+        return Fields.rows(plan, "losses");
+    }
+
     /** Returns one sentence for each loss. */
     static List<String> of(JsonObject plan) {
-        return Fields.rows(plan, "losses").stream()
-                .map(loss -> Fields.text(loss, "description"))
-                .toList();
+        return rows(plan).stream().map(loss -> Fields.text(loss, "description")).toList();
     }
 
     static String summary(JsonObject plan) {
@@ -28,9 +30,13 @@ public final class Losses {
 
     /** Shows the warnings about an object's new attributes. If they remove messages, the user is asked, or else warned. */
     public static void review(Session session, String collection, Map<String, Object> object, boolean creates) {
-        List<String> losses = plan(session, Map.of(collection, List.of(object)), creates);
+        Map<String, Object> members = Map.of(collection, List.of(object));
+        JsonObject plan = planAndWarn(session, members, creates);
+        List<String> losses = of(plan);
         if (!losses.isEmpty() && session.asks()) {
             session.confirm(String.join(" ", losses));
+            GrownLosses.confirm(
+                    session, rows(plan), () -> rows(Fields.child(dryRun(session, members, creates), "data")));
         } else {
             losses.forEach(loss -> session.terminal().note("Warning: " + loss));
         }
@@ -38,29 +44,30 @@ public final class Losses {
 
     /** Shows the warnings about a change of the VPN's definition, and returns its losses; empty if the broker cannot plan it. */
     public static List<String> plan(Session session, Map<String, Object> members, boolean creates) {
-        Map<String, Object> vpn = new HashMap<>(members);
-        vpn.put("msgVpnName", session.vpn());
-        Map<String, Object> document = Map.of("definitionsVersion", Definitions.VERSION, "msgVpns", List.of(vpn));
-        JsonObject envelope;
-        try {
-            envelope = session.http()
-                    .send(
-                            "PUT",
-                            session.semp()
-                                    .path(
-                                            "config",
-                                            "/definitions?dryRun=true&onConflict=" + (creates ? "keep" : "merge")),
-                            document);
-        } catch (CommandFailure refused) {
-            if (refused.exitCode() == ExitCode.UNAVAILABLE) {
-                throw refused;
-            }
-            return List.of(); // The change itself reports the refusal.
-        }
+        return of(planAndWarn(session, members, creates));
+    }
+
+    private static JsonObject planAndWarn(Session session, Map<String, Object> members, boolean creates) {
+        JsonObject envelope = dryRun(session, members, creates);
         JsonObject plan = Fields.child(envelope, "data");
         if (Fields.rows(plan, "problems").isEmpty()) {
             session.warn(envelope);
         }
-        return of(plan);
+        return plan;
+    }
+
+    private static JsonObject dryRun(Session session, Map<String, Object> members, boolean creates) {
+        Map<String, Object> vpn = new HashMap<>(members);
+        vpn.put("msgVpnName", session.vpn());
+        Map<String, Object> document = Map.of("definitionsVersion", Definitions.VERSION, "msgVpns", List.of(vpn));
+        String path = "/definitions?dryRun=true&onConflict=" + (creates ? "keep" : "merge");
+        try {
+            return session.http().send("PUT", session.semp().path("config", path), document);
+        } catch (CommandFailure refused) {
+            if (refused.exitCode() == ExitCode.UNAVAILABLE) {
+                throw refused;
+            }
+            return JsonObject.EMPTY_JSON_OBJECT; // The change itself reports the refusal.
+        }
     }
 }

@@ -26,14 +26,30 @@ public final class Terminal {
     private final InputStream in;
     private final OutputStream out;
     private final PrintStream err;
-    private final @Nullable Console console;
+    private final @Nullable User user;
     private boolean progressShown;
 
-    public Terminal(InputStream in, OutputStream out, OutputStream err, @Nullable Console console) {
+    /** The person at the terminal. */
+    public interface User {
+        /** Returns null at the end of the input. A secret is not echoed. */
+        @Nullable
+        String answer(String prompt, boolean isSecret);
+
+        static User at(Console console) {
+            return (prompt, isSecret) -> isSecret
+                    ? Optional.ofNullable(console.readPassword("%s", prompt))
+                            .map(String::new)
+                            .orElse(null)
+                    : console.readLine("%s", prompt);
+        }
+    }
+
+    /** @param user null if the command does not run in a terminal */
+    public Terminal(InputStream in, OutputStream out, OutputStream err, @Nullable User user) {
         this.in = in;
         this.out = out;
         this.err = new PrintStream(err, true, UTF_8);
-        this.console = console;
+        this.user = user;
     }
 
     /** Escapes control characters as in JSON, so that names and payloads cannot control the terminal. */
@@ -82,7 +98,7 @@ public final class Terminal {
 
     /** Returns a terminal that prints its results to standard error. */
     public Terminal aside() {
-        return new Terminal(in, err, err, console);
+        return new Terminal(in, err, err, user);
     }
 
     private void write(String text) {
@@ -126,20 +142,18 @@ public final class Terminal {
     }
 
     public boolean isInteractive() {
-        return console != null;
+        return user != null;
     }
 
     /** Returns the answer, or empty if it is blank or there is no terminal. */
     public Optional<String> ask(String question) {
-        return Optional.ofNullable(console)
-                .map(user -> user.readLine("%s ", escape(question)))
+        return Optional.ofNullable(user)
+                .map(person -> person.answer(escape(question) + " ", false))
                 .map(String::strip)
                 .filter(answer -> !answer.isEmpty());
     }
 
     public Optional<String> askPassword(String prompt) {
-        return Optional.ofNullable(console)
-                .map(user -> user.readPassword("%s: ", escape(prompt)))
-                .map(String::new);
+        return Optional.ofNullable(user).map(person -> person.answer(escape(prompt) + ": ", true));
     }
 }

@@ -1,0 +1,96 @@
+package io.reprise.broker.cli.definition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.reprise.broker.cli.MockBroker;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class GrownLossesTest {
+    private static final String PRUNE = "definitions apply - --prune --prune-messages";
+
+    @RegisterExtension
+    final MockBroker broker = new MockBroker();
+
+    private final AtomicInteger waiting = new AtomicInteger();
+    private final List<String> questions = new ArrayList<>();
+
+    @BeforeEach
+    void holdMessages() {
+        broker.answer("/reprise/SEMP/v2/config/definitions", 200, request -> plan())
+                .answerSemp("config/msgVpns/default/queues/q", "{}")
+                .answerSemp("monitor/msgVpns/default/restorePoints", "[]")
+                .answer(
+                        "/reprise/SEMP/v2/monitor/msgVpns/default/queues/q",
+                        200,
+                        request -> "{\"data\":{\"queueName\":\"q\",\"totalMsgCount\":" + waiting + "}}");
+    }
+
+    private String plan() {
+        String loss = waiting.get() == 0
+                ? ""
+                : "{'cause':'q','kind':'messages','count':%1$s,'description':'Deletes %1$s messages.'}"
+                        .formatted(waiting);
+        return ("{'data':{'applied':false,'deleteCount':1,'losses':[" + loss + "]}}").replace('\'', '"');
+    }
+
+    /** While the user reads each question, so many messages arrive. */
+    private int run(String command, int arrivals, String... answers) {
+        return broker.runFor(
+                (question, isSecret) -> {
+                    questions.add(question);
+                    waiting.addAndGet(arrivals);
+                    return answers[questions.size() - 1];
+                },
+                command,
+                "{}");
+    }
+
+    private List<String> changes() {
+        return broker.requests().stream()
+                .filter(request -> !request.method().equals("GET"))
+                .map(request -> request.uri().toString())
+                .filter(uri -> !uri.contains("dryRun=true"))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {PRUNE, "queue delete q"})
+    void asksAgainIfMessagesArriveDuringTheQuestion(String command) {
+        assertThat(run(command, 2, "y", "n")).isEqualTo(2);
+
+        assertThat(questions.get(1)).contains("The losses have grown.", "2 messages");
+        assertThat(changes()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {PRUNE, "queue delete q"})
+    void aRunningSenderCausesOnlyOneMoreQuestion(String command) {
+        assertThat(run(command, 2, "y", "y")).isZero();
+
+        assertThat(questions).hasSize(2);
+        assertThat(changes()).hasSize(1);
+    }
+
+    @Test
+    void doesNotAskAgainIfTheLossesHaveShrunk() {
+        waiting.set(5);
+
+        assertThat(run(PRUNE, -1, "y")).isZero();
+
+        assertThat(changes()).singleElement().asString().contains("pruneMessages=true");
+    }
+
+    @Test
+    void letsTheBrokerRefuseALateMessageIfThePlanDeletesNone() {
+        assertThat(run(PRUNE, 0, "y")).isZero();
+
+        assertThat(changes()).singleElement().asString().contains("pruneMessages=false");
+    }
+}
