@@ -49,3 +49,11 @@ export async function createQueue(name, topic, settings) {
   await put(path, { ingressEnabled: true, egressEnabled: true, ...settings });
   if (topic) await put(`${path}/subscriptions/${encodeURIComponent(topic)}`);
 }
+
+export const send = (queue, text, headers, vpn = "default") =>
+  call("POST", `rest/v1/${vpn}/QUEUE/${queue}`, text, "text/plain", headers);
+
+/** Deletes objects of the VPN `default`, in this order. */
+export async function remove(...paths) {
+  for (const path of paths) await call("DELETE", `SEMP/v2/config/msgVpns/default/${path}`);
+}

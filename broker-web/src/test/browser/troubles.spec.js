@@ -1,11 +1,9 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { expect } from "@playwright/test";
-import { act, call, createQueue, depth, monitor, publish, put } from "./broker.js";
+import { act, call, createQueue, depth, monitor, publish, put, send } from "./broker.js";
 import { test } from "./console.js";
 
-const send = (queue, text, headers, vpn = "default") =>
-  call("POST", `rest/v1/${vpn}/QUEUE/${queue}`, text, "text/plain", headers);
 const remove = (path) => call("DELETE", `SEMP/v2/config/msgVpns/${path}`);
 const attention = (ui, queue) => ui.row(queue, ui.card("Needs attention"));
 
@@ -35,7 +33,7 @@ test("a full queue says whom it refuses or that it discards, and shows the quota
   await ui.button("Send a message").click();
   await ui.field("Payload").fill("1".repeat(200));
   await ui.confirm("Send");
-  await ui.sees("has probably discarded this one");
+  await ui.sees("receipts did not keep the message");
   await ui.sees("Discarded2");
   await ui.inspect("full-and-discarding");
   await ui.page.close();

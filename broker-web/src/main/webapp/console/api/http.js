@@ -82,4 +82,20 @@ async function failure(response) {
 }
 
 /** @type {(method: string, path: string, options?: Options) => Promise<Row>} */
-export const requestJson = async (method, path, options) => (await request(method, path, options)).json();
+export const requestJson = async (method, path, options) => parse(await (await request(method, path, options)).text());
+
+/**
+ * A message's long property becomes a BigInt if a number would round it.
+ * @param {string} json
+ */
+function parse(json) {
+  /** @type {WeakMap<Row, Row>} */
+  const longs = new WeakMap();
+  /** @type {(this: Row, key: string, value: any, context?: {source?: string}) => unknown} */
+  function revive(key, value, { source = "" } = {}) {
+    if (!Number.isSafeInteger(value) && /^-?\d+$/.test(source))
+      longs.set(this, { ...longs.get(this), [key]: BigInt(source) });
+    return key === "properties" && longs.has(value) ? { ...value, ...longs.get(value) } : value;
+  }
+  return JSON.parse(json, revive);
+}

@@ -84,7 +84,7 @@ export const CLIENT_USERNAMES = {
   noun: "client username",
   title: "Client usernames",
   about: "A client username assigns an ACL profile to a user.",
-  deletion: "The user gets the ACL profile default.",
+  deletion: "The user gets the rules of the client username default, and is shut out if that is disabled.",
   initial: { enabled: true },
 };
 
@@ -133,6 +133,18 @@ export const ACL_EXCEPTIONS = [
     title: "Subscribe exceptions",
   },
 ];
+
+/** @type {Kind} */
+export const DIVERTS = {
+  collection: "diverts",
+  key: "divertName",
+  schema: "MsgVpnDivert",
+  noun: "divert",
+  title: "Diverts",
+  about: "A divert copies or redirects the messages of one topic to the endpoints of another.",
+  deletion: "Messages that it has diverted stay on their endpoints.",
+  initial: { enabled: true },
+};
 
 /** @type {Kind} */
 export const DELIVERY_POINTS = {

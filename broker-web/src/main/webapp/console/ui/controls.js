@@ -12,6 +12,12 @@ export const button = (label, onClick, attributes) => h("button", { type: "butto
 /** @type {(label: string, href: string) => Children} */
 export const linkButton = (label, href) => h("a", { class: "button", href }, label);
 
+/**
+ * The second click of a double click can hit the next row, or answer the next question.
+ * @param {MouseEvent} event
+ */
+export const isRepeatedClick = (event) => event.detail > 1;
+
 /** @param {Event} event */
 export const valueOf = (event) => /** @type {HTMLInputElement} */ (event.currentTarget).value;
 
@@ -62,13 +68,26 @@ export function Form({ submit, onSubmit, danger, secondary, children }) {
       setState({ busy: false, error: ApiError.from(failure).message });
     }
   }
-  const submitButton = h("button", { class: danger ? "primary danger" : "primary", "aria-disabled": busy }, submit);
+  const onClick = (/** @type {MouseEvent} */ event) => isRepeatedClick(event) && event.preventDefault();
+  const submitButton = h(
+    "button",
+    { class: danger ? "primary danger" : "primary", "aria-disabled": busy, onClick },
+    submit,
+  );
   return h(
     "form",
-    { onSubmit: handle },
+    { onSubmit: handle, onInvalidCapture: unfold },
     children,
     h("div", { class: "form-end" }, error && notice("bad", error), toolbar(secondary, submitButton)),
   );
+}
+
+/**
+ * A browser reports an invalid field only if it can show it.
+ * @param {Event} event
+ */
+function unfold(event) {
+  /** @type {Element} */ (event.target).closest("details")?.setAttribute("open", "");
 }
 
 /**

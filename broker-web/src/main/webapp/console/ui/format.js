@@ -21,9 +21,10 @@ export const time = (unixSeconds) => (unixSeconds ? TIME.format(unixSeconds * 10
  * @param {string} text
  */
 export const withLocalTimes = (text) =>
-  text.replace(/ '[^']*'|(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ)/g, (match, utc) =>
-    utc ? time(Date.parse(utc) / 1000) : match,
-  );
+  text.replace(/ '[^']*'|(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z)/g, (match, utc, fraction) => {
+    const millis = Date.parse(utc);
+    return Number.isNaN(millis) ? match : fraction ? preciseTime(millis) : TIME.format(millis);
+  });
 
 /** @param {number} unixMillis */
 export const preciseTime = (unixMillis) => `${TIME.format(unixMillis)}.${String(unixMillis % 1000).padStart(3, "0")}`;

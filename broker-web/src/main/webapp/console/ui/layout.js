@@ -1,6 +1,7 @@
 import { Fragment, h } from "preact";
 import { useEffect } from "preact/hooks";
 import { link, route } from "../state/route.js";
+import { withLocalTimes } from "./format.js";
 
 /** @param {{title: string, about?: Children, parent?: string, actions?: Children, children?: Children}} props */
 export function Page({ title, about, parent, actions, children }) {
@@ -44,9 +45,17 @@ export const sideBySide = (...children) => h("div", { class: "side-by-side" }, .
 /** @type {(tone: Tone, text: string) => Children} */
 export const badge = (tone, text) => h("span", { class: `badge ${tone}` }, text);
 
-/** @type {(tone: Tone, text: Children, action?: Children) => Children} */
+/**
+ * A plain sentence gets its times in the browser's zone.
+ * @type {(tone: Tone, text: Children, action?: Children) => Children}
+ */
 export const notice = (tone, text, action) =>
-  h("div", { class: `notice ${tone}`, role: tone === "bad" ? "alert" : undefined }, h("div", null, text), action);
+  h(
+    "div",
+    { class: `notice ${tone}`, role: tone === "bad" ? "alert" : undefined },
+    h("div", null, typeof text === "string" ? withLocalTimes(text) : text),
+    action,
+  );
 
 /** @param {Children} text */
 export const hint = (text) => h("p", { class: "hint" }, text);

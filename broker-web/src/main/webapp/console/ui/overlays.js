@@ -4,7 +4,7 @@ import { ApiError } from "../api/http.js";
 import { refresh } from "../state/polling.js";
 import { route } from "../state/route.js";
 import { Store, useStore } from "../state/store.js";
-import { button, Form } from "./controls.js";
+import { button, Form, isRepeatedClick } from "./controls.js";
 import { icon } from "./icons.js";
 import { notice } from "./layout.js";
 
@@ -90,10 +90,28 @@ export function confirmChange({ title, body, wide, ...change }) {
  * Runs an action that needs no confirmation, and reports its result.
  * @param {() => Promise<string | void>} run
  */
-export function perform(run) {
+export const perform = (run) =>
   run()
     .then((text) => text && toast.set({ tone: "good", text }), report)
     .finally(refresh);
+
+/**
+ * A button that {@link perform}s its action once, however often it is pressed meanwhile.
+ * @type {(label: string, run: () => Promise<string | void>, attributes?: Row) => Children}
+ */
+export const actionButton = (label, run, attributes) => h(ActionButton, { label, run, attributes });
+
+/** @param {{label: string, run: () => Promise<string | void>, attributes?: Row}} props */
+function ActionButton({ label, run, attributes }) {
+  const busy = useRef(false);
+  /** @param {MouseEvent} event */
+  async function onClick(event) {
+    if (busy.current || isRepeatedClick(event)) return;
+    busy.current = true;
+    await perform(run);
+    busy.current = false;
+  }
+  return h("button", { type: "button", onClick, ...attributes }, label);
 }
 
 /** @param {unknown} failure */

@@ -1,4 +1,5 @@
 import { h } from "preact";
+import { withLocalTimes } from "./format.js";
 import { icon } from "./icons.js";
 import { notice } from "./layout.js";
 
@@ -25,8 +26,9 @@ export function whenLoaded({ data, error }, view) {
 
 /** @param {import("../api/http.js").ApiError} error */
 function failure(error) {
-  if (error.status === 403) return forbidden(error.message);
-  if (error.isNotFound) return placeholder("tray", "Not found", error.message);
-  if (error.isOutage) return placeholder("plug", "Waiting for the broker", error.message);
-  return placeholder("warning", "This could not be loaded", error.message);
+  const text = withLocalTimes(error.message);
+  if (error.status === 403) return forbidden(text);
+  if (error.isNotFound) return placeholder("tray", "Not found", text);
+  if (error.isOutage) return placeholder("plug", "Waiting for the broker", text);
+  return placeholder("warning", "This could not be loaded", text);
 }

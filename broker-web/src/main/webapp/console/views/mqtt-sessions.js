@@ -6,10 +6,10 @@ import { link, route } from "../state/route.js";
 import { button, linkButton, Search } from "../ui/controls.js";
 import { time } from "../ui/format.js";
 import { badge, Card } from "../ui/layout.js";
-import { confirmChange, Dialog, openDialog, perform } from "../ui/overlays.js";
+import { actionButton, Dialog, openDialog } from "../ui/overlays.js";
 import { placeholder } from "../ui/states.js";
 import { buttonColumn, numberColumn, PagedTable, textColumn, usePagedList } from "../ui/table.js";
-import { lossesOfDeletion, lossNotices } from "./objects/losses.js";
+import { confirmDeletionOf } from "./objects/losses.js";
 
 const CLIENT_ID = "mqttSessionClientId";
 
@@ -28,7 +28,7 @@ export function MqttSessions() {
         numberColumn("Expires", "expiryTime", time),
         buttonColumn(({ [CLIENT_ID]: id, queueName }) => [
           button("Subscriptions", () => openDialog(h(Subscriptions, { id }))),
-          can("operate") && button("Delete", () => perform(() => remove(id, queueName)), { class: "danger" }),
+          can("operate") && actionButton("Delete", () => remove(id, queueName), { class: "danger" }),
         ]),
       ],
       empty: placeholder("plug", "No MQTT sessions"),
@@ -57,13 +57,11 @@ function Subscriptions({ id }) {
  * @param {string} id
  * @param {string} queueName empty if the session has no queue
  */
-async function remove(id, queueName) {
-  const losses = queueName ? await lossesOfDeletion(QUEUES, inVpn("queues", queueName)) : [];
-  confirmChange({
+function remove(id, queueName) {
+  return confirmDeletionOf(QUEUES, queueName && inVpn("queues", queueName), {
     title: `Delete the session ${id}?`,
-    body: ["The client is disconnected. Its subscriptions and waiting messages are deleted.", lossNotices(losses)],
+    body: "The client is disconnected. Its subscriptions and waiting messages are deleted.",
     submit: "Delete session",
-    danger: true,
     run: () => act(inVpn("mqttSessions", id), "delete").then(() => `Deleted the session ${id}.`),
   });
 }

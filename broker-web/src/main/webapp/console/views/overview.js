@@ -8,6 +8,7 @@ import { bytes, number, words } from "../ui/format.js";
 import { badge, Card, notice, Page, stats } from "../ui/layout.js";
 import { whenLoaded } from "../ui/states.js";
 import { Table } from "../ui/table.js";
+import { admission } from "./admin/access.js";
 import { NeedsAttention } from "./endpoints/condition.js";
 import { endpointColumns } from "./endpoints/list.js";
 import { quota } from "./endpoints/status.js";
@@ -28,7 +29,7 @@ export function Overview() {
     (health.data.status === "UP" ? badge("neutral", "Server ready") : badge("bad", "Not ready"));
   return h(
     Page,
-    { title: "Overview", about: `VPN ${route.value.vpn}`, actions: summary },
+    { title: "Overview", about: `VPN ${route.value.vpn}`, actions: [vpn.data && admission(vpn.data), summary] },
     h(NeedsAttention, null),
     whenLoaded(vpn, (data) =>
       data.state === "ACTIVE"

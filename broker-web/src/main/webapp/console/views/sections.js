@@ -4,6 +4,7 @@ import { AccessRules } from "./admin/access.js";
 import { Advice } from "./admin/advice.js";
 import { Cluster } from "./admin/cluster.js";
 import { Definitions } from "./admin/definitions.js";
+import { Diverts } from "./admin/diverts.js";
 import { Retention } from "./admin/retention.js";
 import { Transactions } from "./admin/transactions.js";
 import { Vpns } from "./admin/vpns.js";
@@ -14,7 +15,7 @@ import { Endpoints } from "./endpoints/list.js";
 import { FindMessage } from "./find/page.js";
 import { Snapshot, Snapshots } from "./live/snapshots.js";
 import { TryIt } from "./live/try-it.js";
-import { DeadLettersPage } from "./messages/dead-letters.js";
+import { DeadLettersPage } from "./messages/dead-queues.js";
 import { Overview } from "./overview.js";
 import { Replay } from "./replay/log.js";
 
@@ -56,6 +57,7 @@ export const SECTIONS = {
     { id: "advice", title: "Advice", icon: "check", view: Advice },
     { id: "definitions", title: "Definitions", icon: "file", view: Definitions },
     { id: "access", title: "Access rules", icon: "lock", view: AccessRules },
+    { id: "diverts", title: "Diverts", icon: "topic", view: Diverts },
     { id: "webhooks", title: "Webhooks", icon: "outbound", view: Webhooks },
     { id: "transactions", title: "Transactions", icon: "exchange", view: Transactions },
     { id: "retention", title: "Retention", icon: "tray", view: Retention },

@@ -10,7 +10,7 @@ import { theme, toggleTheme } from "../state/theme.js";
 import { button, Field, valueOf } from "../ui/controls.js";
 import { icon } from "../ui/icons.js";
 import { hint, notice, Page } from "../ui/layout.js";
-import { Overlays, perform } from "../ui/overlays.js";
+import { actionButton, Overlays } from "../ui/overlays.js";
 import { forbidden, placeholder } from "../ui/states.js";
 import { Alarms } from "./alarms.js";
 import { SECTIONS } from "./sections.js";
@@ -139,6 +139,6 @@ function Account() {
       title: "Dark theme",
       "aria-pressed": useStore(theme) === "dark",
     }),
-    button("Sign out", () => perform(signOut), { class: "quiet" }),
+    actionButton("Sign out", signOut, { class: "quiet" }),
   );
 }

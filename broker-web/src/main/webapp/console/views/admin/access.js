@@ -2,9 +2,9 @@ import { h } from "preact";
 import { ACL_EXCEPTIONS, ACL_PROFILES, CLIENT_USERNAMES } from "../../api/kinds.js";
 import { inVpn, read } from "../../api/semp.js";
 import { usePolling } from "../../state/polling.js";
-import { link } from "../../state/route.js";
+import { link, route } from "../../state/route.js";
 import { words } from "../../ui/format.js";
-import { badge, Page } from "../../ui/layout.js";
+import { badge, notice, Page } from "../../ui/layout.js";
 import { whenLoaded } from "../../ui/states.js";
 import { textColumn } from "../../ui/table.js";
 import { Collection } from "../objects/collection.js";
@@ -16,6 +16,9 @@ export const ENABLED_COLUMN = {
   cell: (row) => (row.enabled ? badge("good", "Enabled") : badge("neutral", "Disabled")),
 };
 
+/** @param {Row} vpn */
+export const admission = (vpn) => badge("neutral", vpn.closed ? "Closed" : "Open");
+
 /** @type {(title: string, field: string) => Column} */
 const actionColumn = (title, field) => ({
   title,
@@ -25,13 +28,36 @@ const actionColumn = (title, field) => ({
 /** @param {{name: string}} props an ACL profile, or empty for the lists */
 export function AccessRules({ name }) {
   if (name) return h(AclProfile, { name });
-  const common = { parent: inVpn(), builtIn: "default" };
   return h(
     Page,
     { title: "Access rules", about: "Who may connect, publish and subscribe. Administrators are exempt." },
+    h(Rules, null),
+  );
+}
+
+function Rules() {
+  const path = inVpn();
+  return whenLoaded(
+    usePolling(() => read(path, { select: "closed" }, "config"), path),
+    ({ closed }) => rules(closed),
+  );
+}
+
+/** @param {boolean} closed */
+function rules(closed) {
+  const common = { parent: inVpn(), builtIn: "default" };
+  const role = `reprise-client@${route.value.vpn}`;
+  const deletion = `The user is shut out of this closed VPN, unless the user is an administrator or has the role ${role}.`;
+  return [
+    notice(
+      "info",
+      closed
+        ? `This VPN is closed. It admits the client usernames below, and users with the role ${role}.`
+        : "This VPN is open. It admits every user with the role reprise-client.",
+    ),
     h(Collection, {
       ...common,
-      kind: CLIENT_USERNAMES,
+      kind: closed ? { ...CLIENT_USERNAMES, deletion } : CLIENT_USERNAMES,
       columns: [
         ENABLED_COLUMN,
         textColumn("ACL profile", "aclProfileName"),
@@ -51,7 +77,7 @@ export function AccessRules({ name }) {
         actionColumn("Subscribe", "subscribeTopicDefaultAction"),
       ],
     }),
-  );
+  ];
 }
 
 /** @param {{name: string}} props */

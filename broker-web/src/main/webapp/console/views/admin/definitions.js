@@ -9,6 +9,7 @@ import { number, plural, words } from "../../ui/format.js";
 import { badge, Card, hint, notice, Page, stats } from "../../ui/layout.js";
 import { confirmChange, Dialog, openDialog, perform } from "../../ui/overlays.js";
 import { Table, textColumn } from "../../ui/table.js";
+import { describeLosses, grownSince, lossNotices } from "../objects/losses.js";
 
 const ALL = "SEMP/v2/config/definitions";
 const MAX_ROWS = 500;
@@ -87,8 +88,16 @@ function Import() {
   const [text, setText] = useState("");
   /** @param {Event} event */
   function openFile(event) {
-    const file = /** @type {HTMLInputElement} */ (event.currentTarget).files?.[0];
-    if (file) perform(() => readText(file).then(setText));
+    const input = /** @type {HTMLInputElement} */ (event.currentTarget);
+    const file = input.files?.[0];
+    // A browser reports no change if the same file is chosen again, whatever it contains by then.
+    input.value = "";
+    if (file)
+      perform(() =>
+        readText(file)
+          .then(setText)
+          .then(() => `Read ${file.name}.`),
+      );
   }
   const loadCurrent = () => perform(async () => setText(await (await request("GET", ALL)).text()));
   /** @param {Row} values */
@@ -133,7 +142,31 @@ async function plan(body, query) {
   // The import is conditional on this version, so it cannot make changes that the plan did not show.
   // A compressing proxy may have weakened the tag.
   const version = (await request("GET", ALL)).headers.get("ETag")?.replace(/^W\//, "") ?? "*";
-  const { data, meta } = await requestJson("PUT", ALL, { body, query: { ...query, dryRun: true } });
+  const answer = await dryRun({ body, query, version });
+  show({ body, query, version }, answer, { losses: answer.data.losses, growing: [] });
+}
+
+/** @typedef {{body: string, query: Query, version: string}} Planned `version` is the configuration's when it was planned */
+
+/** @type {(planned: Planned, options: Query) => Promise<Row>} */
+const put = ({ body, query, version }, options) =>
+  requestJson("PUT", ALL, { body, query: { ...query, ...options }, headers: { "If-Match": version } }).catch(
+    (error) => {
+      throw error.status === 412
+        ? new Error("The configuration has changed since this plan was made. Show the plan again.")
+        : error;
+    },
+  );
+
+/** @param {Planned} planned */
+const dryRun = (planned) => put(planned, { dryRun: true });
+
+/**
+ * @param {Planned} planned
+ * @param {Row} answer of the dry run
+ * @param {import("../objects/losses.js").Shown} shown
+ */
+function show(planned, { data, meta }, shown) {
   const total = data.createCount + data.changeCount + data.deleteCount;
   const rows = Object.keys(TONES).flatMap((action) =>
     data.changes.filter((/** @type {Row} */ change) => change.action === action),
@@ -148,7 +181,7 @@ async function plan(body, query) {
       Unchanged: number(data.unchangedCount),
     }),
     data.problems.map((/** @type {Row} */ problem) => notice("bad", problem.description)),
-    data.losses.map((/** @type {Row} */ loss) => notice("bad", loss.description)),
+    lossNotices(describeLosses(shown)),
     inUse > 0 && notice("bad", `Consumers are bound to ${number(inUse)} of the objects that this deletes.`),
     warnings.slice(0, MAX_WARNINGS).map((/** @type {string} */ text) => notice("warning", text)),
     warnings.length > MAX_WARNINGS && hint("There are more warnings. The command reprise definitions plan lists them."),
@@ -160,7 +193,11 @@ async function plan(body, query) {
     return openDialog(h(Dialog, { title, wide: true }, summary));
   }
   async function run() {
-    await request("PUT", ALL, { body, query, headers: { "If-Match": version } });
+    const current = await dryRun(planned);
+    const grown = grownSince(shown, current.data.losses);
+    if (grown) return show(planned, current, grown);
+    // Without losses, the broker itself refuses to delete a message that arrives at the last moment.
+    await put(planned, shown.losses.length > 0 ? {} : { pruneMessages: false });
     return `Applied ${plural(total, "change")}.`;
   }
   confirmChange({

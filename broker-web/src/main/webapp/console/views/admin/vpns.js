@@ -5,7 +5,7 @@ import { number } from "../../ui/format.js";
 import { Page } from "../../ui/layout.js";
 import { numberColumn } from "../../ui/table.js";
 import { Collection } from "../objects/collection.js";
-import { ENABLED_COLUMN } from "./access.js";
+import { admission, ENABLED_COLUMN } from "./access.js";
 
 export function Vpns() {
   const quota = numberColumn("Spool quota", "maxMsgSpoolUsage", (mb) => (mb ? `${number(mb)} MB` : "Unlimited"));
@@ -16,7 +16,7 @@ export function Vpns() {
       kind: VPNS,
       api: "config",
       builtIn: "default",
-      columns: [ENABLED_COLUMN, quota],
+      columns: [ENABLED_COLUMN, { title: "Access", cell: admission }, quota],
       href: (name) => link(["overview"], {}, name),
     }),
   );

@@ -4,10 +4,9 @@ import { act, inVpn, read } from "../../api/semp.js";
 import { can } from "../../api/session.js";
 import { usePolling } from "../../state/polling.js";
 import { link } from "../../state/route.js";
-import { button } from "../../ui/controls.js";
 import { time, words } from "../../ui/format.js";
 import { badge, hint, Page } from "../../ui/layout.js";
-import { perform } from "../../ui/overlays.js";
+import { actionButton } from "../../ui/overlays.js";
 import { buttonColumn, numberColumn } from "../../ui/table.js";
 import { Collection } from "../objects/collection.js";
 
@@ -28,7 +27,7 @@ function pauseOrResume({ restDeliveryPointName: name, enabled, paused }) {
     await act(inVpn(DELIVERY_POINTS.collection, name), action);
     return `${words(action)}d ${name}.`;
   }
-  return can("operate") && enabled && button(words(action), () => perform(run));
+  return can("operate") && enabled && actionButton(words(action), run);
 }
 
 /** @param {{path: string}} props */

@@ -4,10 +4,9 @@ import { act, inVpn, list, literal } from "../../api/semp.js";
 import { can } from "../../api/session.js";
 import { usePolling } from "../../state/polling.js";
 import { link } from "../../state/route.js";
-import { button } from "../../ui/controls.js";
 import { words } from "../../ui/format.js";
 import { badge, Card, hint } from "../../ui/layout.js";
-import { perform } from "../../ui/overlays.js";
+import { actionButton } from "../../ui/overlays.js";
 import { placeholder } from "../../ui/states.js";
 import { buttonColumn, numberColumn, PagedTable, textColumn, timeColumn, usePagedList } from "../../ui/table.js";
 
@@ -89,5 +88,5 @@ function pauseOrResume({ activationName, state }) {
     await act(inVpn("activations", activationName), action);
     return `${words(action)}d ${activationName}.`;
   }
-  return button(words(action), () => perform(run));
+  return actionButton(words(action), run);
 }

@@ -5,8 +5,8 @@ import { usePolling } from "../../state/polling.js";
 import { link, route } from "../../state/route.js";
 import { age, bytes, number } from "../../ui/format.js";
 import { Page, stats, Tabs } from "../../ui/layout.js";
-import { placeholder, whenLoaded } from "../../ui/states.js";
-import { DeadLetters } from "../messages/dead-letters.js";
+import { whenLoaded } from "../../ui/states.js";
+import { EndpointDeadLetters } from "../messages/dead-queues.js";
 import { Messages } from "../messages/list.js";
 import { Collection } from "../objects/collection.js";
 import { deleteButton, editButton, Settings } from "../objects/editor.js";
@@ -56,11 +56,6 @@ export function Endpoint({ kind, name }) {
 function tabs(kind, endpoint) {
   const name = endpoint[kind.key];
   const path = inVpn(kind.collection, name);
-  function deadLetters() {
-    if (name === DEFAULT_DEAD_MESSAGE_QUEUE) return h(DeadLetters, { queue: name });
-    if (endpoint.deadMsgQueue) return h(DeadLetters, { queue: endpoint.deadMsgQueue, origin: name });
-    return placeholder("tray", "No dead message queue", "Messages that cannot be delivered are deleted.");
-  }
   const { effectiveMaxRedelivery: value, effectiveMaxRedeliverySource: source } = endpoint;
   const exactQuota = { value: bytes(endpoint.quotaBytes), source: "“Max message spool bytes”" };
   const overrides = {
@@ -72,7 +67,7 @@ function tabs(kind, endpoint) {
       title: "Messages",
       view: () => [h(Traffic, { path, height: 110 }), h(Messages, { path, name, endpoint })],
     },
-    dead: { title: "Dead letters", view: deadLetters },
+    dead: { title: "Dead letters", view: () => h(EndpointDeadLetters, { kind, endpoint }) },
     consumers: { title: "Consumers", view: () => h(Consumers, { kind, name }) },
     subscriptions: { title: "Subscriptions", view: () => h(Collection, { kind: SUBSCRIPTIONS, parent: path }) },
     replay: { title: "Replay", view: () => h(EndpointReplay, { kind, endpoint }) },

@@ -3,7 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import { subscribe } from "../../api/events.js";
 import { ApiError } from "../../api/http.js";
 import { route } from "../../state/route.js";
-import { words } from "../../ui/format.js";
+import { preciseTime, words } from "../../ui/format.js";
 import { badge, code, hint, notice } from "../../ui/layout.js";
 import { placeholder } from "../../ui/states.js";
 
@@ -79,7 +79,7 @@ export function Feed({ topic, history }) {
 }
 
 /** @param {Row} message */
-function item({ key, subject, message_type: type, content, encoding }) {
+function item({ key, subject, message_type: type, content, encoding, published_millis: millis }) {
   return h(
     "li",
     { key },
@@ -87,6 +87,7 @@ function item({ key, subject, message_type: type, content, encoding }) {
       "div",
       { class: "heading" },
       hint(encoding ? `${subject} (${encoding})` : subject),
+      millis && h("time", { class: "hint", dateTime: new Date(millis).toISOString() }, preciseTime(millis)),
       badge(type === "UPDATE" ? "info" : "neutral", words(type)),
     ),
     code(content),

@@ -1,13 +1,13 @@
 import { h } from "preact";
 import { useState } from "preact/hooks";
-import { request } from "../../api/http.js";
+import { request, requestJson } from "../../api/http.js";
 import { child } from "../../api/semp.js";
 import { route, setQuery } from "../../state/route.js";
 import { button, Field, Form, valueOf } from "../../ui/controls.js";
 import { timeOfDay } from "../../ui/format.js";
 import { Card, Page, sideBySide } from "../../ui/layout.js";
 import { placeholder } from "../../ui/states.js";
-import { CONTENT_TYPES } from "../messages/send.js";
+import { CONTENT_TYPES, notKept } from "../messages/send.js";
 import { Feed } from "./feed.js";
 
 const DESTINATIONS = { TOPIC: "Topic", QUEUE: "Queue", SUBJECT: "Topic, retained" };
@@ -34,7 +34,8 @@ function Publish() {
     const message = { body, headers: { "Content-Type": contentType } };
     setResult("");
     if (type === "SUBJECT") await request("POST", "rest/produce", { ...message, query: { vpn, subject: destination } });
-    else await request("POST", child("rest/v1", vpn, type, destination), message);
+    else if ((await requestJson("POST", child("rest/v1", vpn, type, destination), message)).discarded)
+      throw new Error(notKept(destination));
     setResult(`Published at ${timeOfDay(Date.now() / 1000)}`);
   }
   return h(

@@ -1,5 +1,5 @@
 import { h } from "preact";
-import { list, literal } from "../../api/semp.js";
+import { list } from "../../api/semp.js";
 import { can } from "../../api/session.js";
 import { route, setQuery } from "../../state/route.js";
 import { button } from "../../ui/controls.js";
@@ -9,6 +9,7 @@ import { buttonColumn, numberColumn, Paged, Table, timeColumn, usePagedList } fr
 import { confirmDeletion, confirmRetry } from "./bulk.js";
 import { deathReason } from "./detail.js";
 import { failureSummary, lineSummary, textSummary } from "./failure.js";
+import { failedOn, originName } from "./origin.js";
 
 /** @param {Row} line */
 const textCount = (line) => line.texts.length + line.otherTextCount;
@@ -53,7 +54,7 @@ const causeColumn = (title) => ({
  * @type {(path: string, line: Row) => Promise<Children>}
  */
 async function currentTexts(path, shown) {
-  const where = `deathEndpointName==${literal(shown.deathEndpointName)},groupId==${shown.groupId}`;
+  const where = `${failedOn(shown)},groupId==${shown.groupId}`;
   const [line = shown] = (await list(`${path}/deadLetterLines`, { where })).rows;
   if (textCount(line) <= 1) return failureSummary(line);
   const columns = [causeColumn("Text"), numberColumn("Messages", "msgCount")];
@@ -62,27 +63,27 @@ async function currentTexts(path, shown) {
 
 /**
  * The dead letters of a queue, by origin and the line that threw, and within a line by text.
- * @param {{path: string, origin?: string}} props
+ * @param {{path: string, origin?: import("./origin.js").Origin}} props
  */
 export function Causes({ path, origin }) {
   const page = usePagedList(`${path}/deadLetterLines`, {
     count: 5,
     timeLimit: 3,
-    where: origin && `deathEndpointName==${literal(origin)}`,
+    where: failedOn(origin),
   });
   const counting = Boolean(page.data?.uncounted);
   if (page.data && !counting && page.cursors.length === 0 && !page.data.rows.some((line) => line.deathReason))
     return null;
   /** @param {Row} group */
   function buttons(group) {
-    const { groupId, deathEndpointName } = group;
+    const { groupId } = group;
     const shown = route.value.query.cause === groupId;
     const where = `deadLetterGroupId==${groupId}`;
     const cause = async () => [
       h("p", null, `Cause ${groupId}: ${deathReason(group)}`),
       group.isText ? failureSummary(group) : await currentTexts(path, group),
     ];
-    const letters = { path, origin: deathEndpointName, where, selection: { groupId }, cause };
+    const letters = { path, origin: originName(group), where, selection: { groupId }, cause };
     const noun = group.isText ? "text" : "group";
     return (
       groupId &&
@@ -97,7 +98,7 @@ export function Causes({ path, origin }) {
   const columns = [
     {
       title: "Origin",
-      cell: (row) => !row.isText && (row.deathReason ? [row.deathEndpointName, hint(deathReason(row))] : "Not grouped"),
+      cell: (row) => !row.isText && (row.deathReason ? [originName(row), hint(deathReason(row))] : "Not grouped"),
     },
     numberColumn(counting ? "Counted so far" : "Messages", "msgCount"),
     timeColumn("Latest", "lastDeathTime"),

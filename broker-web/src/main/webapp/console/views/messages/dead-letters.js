@@ -1,57 +1,28 @@
 import { h } from "preact";
 import { useState } from "preact/hooks";
-import { DEFAULT_DEAD_MESSAGE_QUEUE, QUEUES, TOPIC_ENDPOINTS } from "../../api/kinds.js";
-import { act, child, inVpn, listAll, literal } from "../../api/semp.js";
+import { act, child, inVpn, literal } from "../../api/semp.js";
 import { can, roleHere } from "../../api/session.js";
-import { usePolling } from "../../state/polling.js";
 import { route, setQuery } from "../../state/route.js";
-import { button, Field, valueOf } from "../../ui/controls.js";
+import { button } from "../../ui/controls.js";
 import { NONE, plural } from "../../ui/format.js";
-import { badge, Card, hint, notice, Page } from "../../ui/layout.js";
-import { confirmChange, perform } from "../../ui/overlays.js";
+import { badge, Card, hint, notice } from "../../ui/layout.js";
+import { actionButton, confirmChange } from "../../ui/overlays.js";
 import { placeholder } from "../../ui/states.js";
 import { buttonColumn, numberColumn, PagedTable, timeColumn } from "../../ui/table.js";
 import { confirmDeletion, confirmRetry } from "./bulk.js";
 import { Causes } from "./causes.js";
 import { deathReason, ID_COLUMN, openMessage } from "./detail.js";
 import { EXCEPTION_COLUMN } from "./failure.js";
+import { failedOn, originName } from "./origin.js";
 import { startOfBody, useMessageList } from "./payload.js";
 import { retryActions } from "./retry.js";
 import { MessageSearch, searchQuery } from "./search.js";
 
-/** Any queue is a dead message queue if an endpoint names it as such. */
-async function loadDeadMessageQueues() {
-  const query = { select: "deadMsgQueue", where: `deadMsgQueue!=${DEFAULT_DEAD_MESSAGE_QUEUE},deadMsgQueue!=` };
-  const lists = [QUEUES, TOPIC_ENDPOINTS].map((kind) => listAll(inVpn(kind.collection), query, "config"));
-  return (await Promise.all(lists)).flat().map((row) => row.deadMsgQueue);
-}
-
-export function DeadLettersPage() {
-  const { queue = DEFAULT_DEAD_MESSAGE_QUEUE } = route.value.query;
-  const others = usePolling(loadDeadMessageQueues, inVpn(), { once: true }).data ?? [];
-  const options = Object.fromEntries([DEFAULT_DEAD_MESSAGE_QUEUE, ...others, queue].map((name) => [name, name]));
-  /** @param {Event} event */
-  const onChange = (event) => setQuery({ queue: valueOf(event), cause: undefined });
-  return h(
-    Page,
-    {
-      title: "Dead letters",
-      about: "Messages that could not be delivered. Retrying returns them to the endpoint they came from.",
-      actions:
-        Object.keys(options).length > 1 && h(Field, { label: "Dead message queue", options, value: queue, onChange }),
-    },
-    h(DeadLetters, { key: queue, queue }),
-  );
-}
-
-/** @param {{queue: string, origin?: string}} props `origin` limits the list and its actions to one endpoint */
+/** @param {{queue: string, origin?: import("./origin.js").Origin}} props `origin` limits the list and its actions to one endpoint */
 export function DeadLetters({ queue, origin }) {
   const path = inVpn("queues", queue);
   const { cause, find, order } = route.value.query;
-  const query = searchQuery(
-    origin && `deathEndpointName==${literal(origin)}`,
-    cause && `deadLetterGroupId==${literal(cause)}`,
-  );
+  const query = searchQuery(failedOn(origin), cause && `deadLetterGroupId==${literal(cause)}`);
   const page = useMessageList(path, { ...query, order });
   const [ticked, setTicked] = useState(/** @type {number[]} */ ([]));
   const ids = page.data?.rows.map((row) => row.msgId) ?? [];
@@ -88,7 +59,7 @@ export function DeadLetters({ queue, origin }) {
         {
           title: "Origin and topic",
           cell: (row) => [
-            row.deathEndpointName || NONE,
+            originName(row) || NONE,
             hint(row.topic),
             startOfBody(row),
             row.twinMsgId > 0 && badge("warning", `Twin of ${row.twinMsgId}`),
@@ -155,18 +126,17 @@ function actionsOnSome(path, ids, suffix) {
     return summary;
   };
   return [
-    button(`Retry${suffix}`, () => perform(() => each("retry", "Retried"))),
+    actionButton(`Retry${suffix}`, () => each("retry", "Retried")),
     deletion(`Delete${suffix}`, `Delete ${plural(ids.length, "dead letter")}?`, () => each("delete", "Deleted")),
   ];
 }
 
 /**
  * @param {string} path
- * @param {string} [origin]
+ * @param {import("./origin.js").Origin} [origin]
  */
 function actionsOnAll(path, origin) {
-  const selection = origin ? { selector: `JMS_Reprise_DeathQueue = '${origin.replaceAll("'", "''")}'` } : {};
-  const letters = { path, origin, where: origin && `deathEndpointName==${literal(origin)}`, selection };
+  const letters = { path, origin: origin && originName(origin), where: failedOn(origin), selection: origin ?? {} };
   return [
     button("Retry all", () => confirmRetry(letters), { class: "primary" }),
     button("Delete all", () => confirmDeletion(letters), { class: "danger" }),

@@ -8,6 +8,7 @@ import { code, facts, notice, toolbar } from "../../ui/layout.js";
 import { Dialog } from "../../ui/overlays.js";
 import { whenLoaded } from "../../ui/states.js";
 import { failureDetail } from "./failure.js";
+import { originName } from "./origin.js";
 import { Payload } from "./payload.js";
 
 /** @type {Record<string, string>} */
@@ -67,7 +68,7 @@ export function messageFacts(message) {
   return facts({
     Topic: message.topic,
     Received: time(message.spooledTime),
-    "Dead-lettered": message.deathReason && `${time(message.deathTime)} from ${message.deathEndpointName}`,
+    "Dead-lettered": message.deathReason && `${time(message.deathTime)} from ${originName(message)}`,
     Reason: message.deathReason && `${deathReason(message)}, after ${plural(message.deathCount, "attempt")}`,
     "Twin of": message.twinMsgId > 0 && `Message ${message.twinMsgId}`,
     "Held because": message.heldReason,

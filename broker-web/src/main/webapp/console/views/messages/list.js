@@ -4,7 +4,7 @@ import { can } from "../../api/session.js";
 import { button } from "../../ui/controls.js";
 import { bytes, plural, words } from "../../ui/format.js";
 import { badge, Card } from "../../ui/layout.js";
-import { confirmChange, perform } from "../../ui/overlays.js";
+import { actionButton, confirmChange } from "../../ui/overlays.js";
 import { placeholder } from "../../ui/states.js";
 import { numberColumn, PagedTable, textColumn, timeColumn } from "../../ui/table.js";
 import { messageActions } from "./actions.js";
@@ -46,8 +46,8 @@ export function Messages({ path, name, endpoint }) {
     });
   }
   const actions = can("operate") && [
-    endpoint.delayedMsgCount > 0 && button("Deliver delayed messages now", () => perform(release)),
-    endpoint.totalMsgCount > 0 && button("Purge", () => perform(purge), { class: "danger" }),
+    endpoint.delayedMsgCount > 0 && actionButton("Deliver delayed messages now", release),
+    endpoint.totalMsgCount > 0 && actionButton("Purge", purge, { class: "danger" }),
   ];
   const send = endpoint.queueName && can("message") && button("Send a message", () => openSendDialog(endpoint));
   return h(

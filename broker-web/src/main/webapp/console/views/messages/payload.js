@@ -58,7 +58,7 @@ async function loadPreview(path) {
   const text = decodeText(data.subarray(0, PREVIEW_BYTES), data.length > PREVIEW_BYTES);
   const limit = text === undefined ? HEX_BYTES : PREVIEW_BYTES;
   return {
-    content: text === undefined ? hexDump(data.subarray(0, limit)) : indentJson(text),
+    content: text === undefined ? hexDump(data.subarray(0, limit)) : indentJson(text.replace(/^\uFEFF/, "")),
     extension: text === undefined ? "bin" : "txt",
     remark: data.length > limit && `Only the first ${bytes(limit)} are shown.`,
   };
@@ -82,7 +82,7 @@ export async function loadText(path) {
  */
 function decodeText(data, truncated) {
   try {
-    const text = new TextDecoder("utf-8", { fatal: true }).decode(data, { stream: truncated });
+    const text = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(data, { stream: truncated });
     return /(?![\t\r\n])\p{Cc}/u.test(text) ? undefined : text;
   } catch {
     return undefined;

@@ -3,8 +3,9 @@ import { requestJson } from "../../api/http.js";
 import { act, child } from "../../api/semp.js";
 import { can } from "../../api/session.js";
 import { setQuery } from "../../state/route.js";
-import { button, Field } from "../../ui/controls.js";
-import { confirmChange, perform } from "../../ui/overlays.js";
+import { Field } from "../../ui/controls.js";
+import { actionButton, confirmChange } from "../../ui/overlays.js";
+import { withLineEndsOf } from "./line-ends.js";
 import { loadText } from "./payload.js";
 
 /**
@@ -25,7 +26,7 @@ export function retryActions(parent, { msgId, deathReason, deathEndpointName, bo
     /** @param {Row} values */
     async function run({ text }) {
       const { data, meta } = await requestJson("PUT", `SEMP/v2/action/${path}/editAndRetry`, {
-        body: JSON.stringify({ text: text.replace(/\r?\n/g, lineBreakOf(original)) }),
+        body: JSON.stringify({ text: withLineEndsOf(text, original) }),
       });
       const done = `Replaced message ${msgId} with message ${data.msgId}.`;
       return meta.warnings ? { warning: [done, ...meta.warnings].join(" ") } : done;
@@ -40,14 +41,8 @@ export function retryActions(parent, { msgId, deathReason, deathEndpointName, bo
   return (
     deathReason &&
     can("operate") && [
-      button("Retry", () => perform(retry), { class: "primary" }),
-      editable && button("Edit and retry", () => perform(edit)),
+      actionButton("Retry", retry, { class: "primary" }),
+      editable && actionButton("Edit and retry", edit),
     ]
   );
 }
-
-/**
- * A text area changes every line break to LF.
- * @param {string} text
- */
-const lineBreakOf = (text) => /\r\n?|\n/.exec(text)?.[0] ?? "\n";

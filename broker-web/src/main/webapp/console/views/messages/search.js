@@ -12,8 +12,21 @@ const FIELDS = { correlationId: "Correlation ID", messageId: "Message ID", selec
  */
 export function searchQuery(...conditions) {
   const { by = "correlationId", find } = route.value.query;
-  const byId = find && by !== "selector" && `${by}==${literal(find)}`;
-  return { where: [...conditions, byId].filter(Boolean).join(","), selector: by === "selector" ? find : undefined };
+  const isPadded = find && by !== "selector" && find !== find.trim();
+  const byId = find && by !== "selector" && !isPadded && `${by}==${literal(find)}`;
+  const selector = isPadded ? withOrWithoutSpaces(by, find) : by === "selector" ? find : undefined;
+  return { where: [...conditions, byId].filter(Boolean).join(","), selector };
+}
+
+/**
+ * The spaces around an id may come from pasting it, or be part of it.
+ * @type {(field: string, id: string) => string}
+ */
+function withOrWithoutSpaces(field, id) {
+  const bare = id.trim().replace(/^ID:/, "");
+  const [header, ...ids] =
+    field === "messageId" ? ["JMSMessageID", id, bare, `ID:${bare}`] : ["JMSCorrelationID", id, id.trim()];
+  return `${header} IN (${ids.map((each) => `'${each.replaceAll("'", "''")}'`).join(", ")})`;
 }
 
 /** Searches a list of messages. It waits for Enter, because a search may read every message. */

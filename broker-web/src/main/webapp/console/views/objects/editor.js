@@ -8,10 +8,11 @@ import { usePolling } from "../../state/polling.js";
 import { button, Field, valueOf } from "../../ui/controls.js";
 import { NONE, number, words } from "../../ui/format.js";
 import { Card, facts, hint } from "../../ui/layout.js";
-import { confirmChange, Dialog, DialogForm, openDialog, perform } from "../../ui/overlays.js";
+import { actionButton, Dialog, DialogForm, openDialog } from "../../ui/overlays.js";
 import { whenLoaded } from "../../ui/states.js";
-import { lossConsent, lossesOfDeletion, lossNotices, planChange } from "./losses.js";
+import { confirmDeletionOf, describeLosses, grownSince, lossConsent, planChange } from "./losses.js";
 
+/** @typedef {import("./losses.js").Shown} Shown */
 /** @typedef {{kind: Kind, path: string}} Target `path` is the collection's */
 
 /** @type {(target: Target, object: Row) => string} */
@@ -39,22 +40,20 @@ export const editButton = (target, object) =>
  */
 export function deleteButton(target, object, onDeleted) {
   const { noun, key, deletion } = target.kind;
+  const path = objectPath(target, object);
   async function run() {
-    await configure("DELETE", objectPath(target, object));
+    await configure("DELETE", path);
     onDeleted?.();
     return `Deleted ${noun} ${object[key]}.`;
   }
-  async function ask() {
-    const losses = await lossesOfDeletion(target.kind, objectPath(target, object));
-    confirmChange({
+  const ask = () =>
+    confirmDeletionOf(target.kind, path, {
       title: `Delete ${noun} ${object[key]}?`,
-      body: [deletion, lossNotices(losses)],
+      body: deletion,
       submit: `Delete ${noun}`,
-      danger: true,
       run,
     });
-  }
-  return mayCreateAndDelete(target.kind) && button("Delete", () => perform(ask), { class: "danger" });
+  return mayCreateAndDelete(target.kind) && actionButton("Delete", ask, { class: "danger" });
 }
 
 /**
@@ -63,15 +62,17 @@ export function deleteButton(target, object, onDeleted) {
  */
 function Editor({ kind, path, object }) {
   const [changes, setChanges] = useState(object ? {} : { ...kind.initial });
-  const [reviewed, setReviewed] = useState({ changes, losses: /** @type {string[]} */ ([]) });
-  const losses = reviewed.changes === changes ? reviewed.losses : [];
+  const [reviewed, setReviewed] = useState(/** @type {{changes?: Row, shown?: Shown}} */ ({}));
+  const shown = reviewed.changes === changes ? reviewed.shown : undefined;
+  const losses = shown ? describeLosses(shown) : [];
   const form = whenLoaded(useAttributes(kind), ({ key, settings }) => {
     /** @param {Row} values */
     async function run({ name }) {
       const edited = settings.filter((setting) => setting.name in changes);
       const body = Object.fromEntries(edited.map((setting) => [setting.name, typed(setting, changes[setting.name])]));
       const plan = await planChange(kind, { [kind.key]: object?.[kind.key] ?? name, ...body }, !object);
-      if (plan.losses.length > 0 && losses.length === 0) return setReviewed({ changes, losses: plan.losses });
+      const toShow = shown ? grownSince(shown, plan.losses) : { losses: plan.losses, growing: [] };
+      if (toShow && toShow.losses.length > 0) return setReviewed({ changes, shown: toShow });
       const { meta } = object
         ? await configure("PATCH", objectPath({ kind, path }, object), body)
         : await configure("POST", path, { [kind.key]: name, ...body });

@@ -6,21 +6,51 @@ import { route } from "../../state/route.js";
 import { Field } from "../../ui/controls.js";
 import { plural } from "../../ui/format.js";
 import { notice } from "../../ui/layout.js";
+import { confirmChange } from "../../ui/overlays.js";
 
 const STORING_KINDS = [VPNS, QUEUES, TOPIC_ENDPOINTS, REPLAY_LOGS];
 
-/** @type {(plan: Row) => string[]} */
-const descriptions = ({ losses }) => losses.map((/** @type {Row} */ loss) => loss.description);
+/**
+ * @typedef {{cause: string, count: number, description: string}} Loss
+ * @typedef {{losses: Loss[], growing: string[]}} Shown what a question names. `growing` has the causes that it says are growing
+ */
 
-/** @param {unknown} failure */
-const uncounted = (failure) => [`The data that this deletes cannot be counted: ${ApiError.from(failure).message}`];
+/**
+ * A VPN that is disabled or damaged cannot count its data, and must still be changeable. Other failures are rethrown.
+ * @param {unknown} failure
+ * @returns {Loss[]}
+ */
+function uncounted(failure) {
+  const { body, status, message } = ApiError.from(failure);
+  if (!body.meta?.error || status === 401 || status === 403) throw failure;
+  return [{ cause: "uncounted", count: 1, description: `The data that this deletes cannot be counted: ${message}` }];
+}
+
+/**
+ * Returns what to ask next, if the losses exceed those that were shown. A loss that has grown once is announced as
+ * growing, so that a running sender cannot keep the change from being made.
+ * @type {(shown: Shown, losses: Loss[]) => Shown | undefined}
+ */
+export function grownSince(shown, losses) {
+  const counts = new Map(shown.losses.map(({ cause, count }) => [cause, count]));
+  const grown = losses.filter(({ cause, count }) => count > (counts.get(cause) ?? 0) && !shown.growing.includes(cause));
+  return grown.length > 0 ? { losses, growing: [...shown.growing, ...grown.map(({ cause }) => cause)] } : undefined;
+}
+
+/** @type {(shown: Shown) => string[]} */
+export const describeLosses = ({ losses, growing }) => [
+  ...(growing.length > 0 ? ["Nothing was changed, because the losses have grown."] : []),
+  ...losses.map(({ cause, description }) =>
+    growing.includes(cause) ? `${description} Whatever else arrives there is lost too.` : description,
+  ),
+];
 
 /**
  * Asks the broker what new settings would do. An invalid change has no consequences, and saving it reports the reason.
  * @param {Kind} kind
  * @param {Row} change the object's name and its edited settings
  * @param {boolean} isNew
- * @returns {Promise<{losses: string[], warnings: string[]}>}
+ * @returns {Promise<{losses: Loss[], warnings: string[]}>}
  */
 export async function planChange(kind, change, isNew) {
   if (!STORING_KINDS.includes(kind)) return { losses: [], warnings: [] };
@@ -30,7 +60,7 @@ export async function planChange(kind, change, isNew) {
       body: JSON.stringify({ definitionsVersion: 2, msgVpns: [vpn] }),
       query: { dryRun: true, onConflict: isNew ? "keep" : "merge" },
     });
-    return { losses: descriptions(data), warnings: meta.warnings ?? [] };
+    return { losses: data.losses, warnings: meta.warnings ?? [] };
   } catch (failure) {
     return { losses: isNew ? [] : uncounted(failure), warnings: [] };
   }
@@ -38,17 +68,37 @@ export async function planChange(kind, change, isNew) {
 
 /**
  * Describes the stored data that deleting an object destroys.
- * @type {(kind: Kind, path: string) => Promise<string[]>}
+ * @type {(kind: Kind, path: string) => Promise<Loss[]>}
  */
-export const lossesOfDeletion = async (kind, path) => {
-  if (kind === VPNS) return read(`${path}/deletionPlan`).then(descriptions, uncounted);
+const lossesOfDeletion = async (kind, path) => {
+  if (kind === VPNS) return read(`${path}/deletionPlan`).then((plan) => plan.losses, uncounted);
   return STORING_KINDS.includes(kind) ? read(path).then(storedMessages, uncounted) : [];
 };
+
+/**
+ * Names what deleting an object destroys, asks, and asks again if that has grown meanwhile.
+ * @param {Kind} kind
+ * @param {string} path empty if no data is stored
+ * @param {import("../../ui/overlays.js").Change & {title: string, body: string}} question
+ */
+export async function confirmDeletionOf(kind, path, { body, run, ...question }) {
+  const count = async () => (path ? lossesOfDeletion(kind, path) : []);
+  /** @param {Shown} shown */
+  function ask(shown) {
+    /** @param {Row} values */
+    async function runUnlessGrown(values) {
+      const grown = grownSince(shown, await count());
+      return grown ? ask(grown) : run(values);
+    }
+    confirmChange({ ...question, body: [body, lossNotices(describeLosses(shown))], danger: true, run: runUnlessGrown });
+  }
+  ask({ losses: await count(), growing: [] });
+}
 
 /** @param {Row} object an endpoint, or a replay log, which has no total */
 function storedMessages(object) {
   const count = object.totalMsgCount ?? object.spooledMsgCount;
-  return count > 0 ? [`This deletes ${plural(count, "message")}.`] : [];
+  return count > 0 ? [{ cause: "deletion", count, description: `This deletes ${plural(count, "message")}.` }] : [];
 }
 
 /** @param {string[]} losses */
@@ -61,5 +111,5 @@ export const lossNotices = (losses) => losses.map((text) => notice("bad", text))
 export const lossConsent = (losses) =>
   losses.length > 0 && [
     lossNotices(losses),
-    h(Field, { type: "checkbox", required: true, autofocus: true, label: "Remove this data" }),
+    h(Field, { key: losses.join(), type: "checkbox", required: true, autofocus: true, label: "Remove this data" }),
   ];

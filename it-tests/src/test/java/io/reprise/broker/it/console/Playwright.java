@@ -14,6 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /** Runs the browser tests of {@code broker-web}. Needs Node.js and Chromium. */
 public final class Playwright {
@@ -25,8 +26,12 @@ public final class Playwright {
     /** Asserts that the tests of a configuration pass. */
     public static void test(String configuration, Map<String, String> variables) throws IOException {
         install();
-        assertThat(run(variables, "node", PROGRAM, "test", "--config", configuration))
-                .containsPattern("\\d+ passed");
+        String[] command = Stream.concat(
+                        Stream.of("node", PROGRAM, "test", "--config", configuration),
+                        Stream.of(System.getProperty("playwright.args", "").split(","))
+                                .filter(each -> !each.isEmpty()))
+                .toArray(String[]::new);
+        assertThat(run(variables, command)).containsPattern("\\d+ passed");
     }
 
     /** Starts a script that drives the browser. The caller must end it. */
