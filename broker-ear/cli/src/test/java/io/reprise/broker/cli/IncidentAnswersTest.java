@@ -26,6 +26,23 @@ class IncidentAnswersTest {
     }
 
     @Test
+    void retriesOnlyTheDeadLettersOfOneOfTwoEndpointsWithTheSameName() {
+        broker.answerSemp("monitor/msgVpns/default/queues/", "{'deadMsgQueue':'d'}")
+                .answerSemp("monitor/msgVpns/default/topicEndpoints/x", "{'deadMsgQueue':'d'}")
+                .answerSemp("action/msgVpns/default/queues/d/retryMsgs", "{'retriedMsgCount':1}");
+
+        broker.run(0, "dead retry x");
+        broker.run(0, "dead retry x --topic-endpoint");
+
+        assertThat(broker.requests())
+                .filteredOn(request -> request.method().equals("PUT"))
+                .extracting(MockBroker.Request::body)
+                .satisfiesExactly(
+                        body -> assertThat(body).contains("\"deathEndpointType\":\"queue\"", "\"x\""),
+                        body -> assertThat(body).contains("\"deathEndpointType\":\"topicEndpoint\"", "\"x\""));
+    }
+
+    @Test
     void causesWaitForTheWholeCount() {
         AtomicInteger left = new AtomicInteger(4);
         answerCounts(() -> Math.max(0, left.decrementAndGet()));

@@ -42,6 +42,9 @@ final class SlotCodec {
     /** Added to the kind if the message was dead-lettered while a recovery was redoing it. */
     private static final int HAS_RECOVERY = 1 << 4;
 
+    /** Added to the kind if the message was first dead-lettered from a topic endpoint. */
+    private static final int ON_TOPIC_ENDPOINT = 1 << 5;
+
     /** Added to the priority if keys follow, because the byte of flags is full. */
     private static final int HAS_KEYS = 1 << 7;
 
@@ -163,6 +166,7 @@ final class SlotCodec {
                 .writeByte(kind
                         | (earlierSourceIds.isEmpty() ? 0 : HAS_EARLIER_SOURCES)
                         | (hasRecovery ? HAS_RECOVERY : 0)
+                        | (firstDeath != null && firstDeath.onTopicEndpoint() ? ON_TOPIC_ENDPOINT : 0)
                         | (kind == DEAD_WITH_FAILURE && failure != null && FailureCodec.hasDetails(failure)
                                 ? HAS_FAILURE_DETAILS
                                 : 0));
@@ -191,7 +195,7 @@ final class SlotCodec {
     private static Alias readAlias(WireReader in) {
         long rootMsgId = in.readVarLong();
         int flags = in.readByte();
-        int kind = flags & ~(HAS_EARLIER_SOURCES | HAS_FAILURE_DETAILS | HAS_RECOVERY);
+        int kind = flags & ~(HAS_EARLIER_SOURCES | HAS_FAILURE_DETAILS | HAS_RECOVERY | ON_TOPIC_ENDPOINT);
         List<Long> earlierSourceIds = new ArrayList<>(0);
         for (int left = (flags & HAS_EARLIER_SOURCES) == 0 ? 0 : in.readCount(); left > 0; left--) {
             earlierSourceIds.add(in.readVarLong());
@@ -207,7 +211,8 @@ final class SlotCodec {
                 in.readString(),
                 in.readVarLong(),
                 in.readVarInt(),
-                (flags & HAS_RECOVERY) == 0 ? 0 : in.readVarLong());
+                (flags & HAS_RECOVERY) == 0 ? 0 : in.readVarLong(),
+                (flags & ON_TOPIC_ENDPOINT) != 0);
         DeliveryFailure failure =
                 kind == DEAD_WITH_FAILURE ? FailureCodec.read(in, (flags & HAS_FAILURE_DETAILS) != 0) : null;
         return new Alias(

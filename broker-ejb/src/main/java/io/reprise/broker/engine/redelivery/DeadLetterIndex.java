@@ -4,6 +4,7 @@ import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.DeliveryFailure;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.DeadLetterGroup;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
@@ -86,14 +87,16 @@ final class DeadLetterIndex {
             MessageSlot slot = core.reader().slot(msgId);
             DeadLetter death = slot == null ? null : slot.deadLetter();
             if (slot == null || death == null) {
-                table.count(msgId, null, "", "");
+                table.skip(msgId);
             } else {
                 Optional<DeliveryFailure> failure = MessageListing.failureAtDeath(slot);
+                EndpointKind kind = ReturnPath.kindOfSource(slot.alias(), core.directory());
                 table.count(
                         msgId,
+                        kind,
                         death,
-                        DeadLetterGroup.lineIdOf(death, failure),
-                        DeadLetterGroup.textIdOf(death, failure));
+                        DeadLetterGroup.lineIdOf(kind, death, failure),
+                        DeadLetterGroup.textIdOf(kind, death, failure));
             }
         }
         return table.uncounted() == 0;

@@ -3,15 +3,17 @@ package io.reprise.broker.engine.redelivery;
 import io.reprise.broker.engine.collection.PackedMap;
 import io.reprise.broker.engine.collection.PackedTable;
 import io.reprise.broker.model.delivery.DeadLetter;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.DeadLetterFilter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * The messages of one queue by group, source and original, without an object for each message or group. It holds no text of a failure.
@@ -42,11 +44,13 @@ final class DeadLetterTable {
     private final PackedMap rankCounts = new PackedMap();
 
     private final PackedMap groupNumbers = new PackedMap();
-    private final Map<String, Long> sourceNumbers = new HashMap<>();
+    private final Map<Source, Long> sourceNumbers = new HashMap<>();
     private final PackedMap setSizes = new PackedMap();
     private long lastNumber;
     private long countedThroughMsgId;
     private long uncounted;
+
+    private record Source(EndpointKind kind, String name) {}
 
     record Group(String id, long messages, long firstTimeMillis, long lastTimeMillis, long firstMsgId) {}
 
@@ -70,14 +74,16 @@ final class DeadLetterTable {
         return Objects.requireNonNull(messages.higher(countedThroughMsgId))[0];
     }
 
-    /** Counts the {@link #nextUncounted} message. {@code death} is null if it is not a dead letter, or cannot be read. */
-    void count(long msgId, @Nullable DeadLetter death, String lineId, String textId) {
+    /** Counts the {@link #nextUncounted} message, which is not a dead letter or cannot be read. */
+    void skip(long msgId) {
         countedThroughMsgId = msgId;
         uncounted--;
-        if (death == null) {
-            return;
-        }
-        long source = sourceNumbers.computeIfAbsent(death.endpointName(), name -> -nextNumber());
+    }
+
+    /** Counts the {@link #nextUncounted} message. */
+    void count(long msgId, EndpointKind sourceKind, DeadLetter death, String lineId, String textId) {
+        skip(msgId);
+        long source = sourceNumbers.computeIfAbsent(new Source(sourceKind, death.endpointName()), key -> -nextNumber());
         long line = numberOf(lineId, source, NO_SET);
         long text = numberOf(textId, source, line);
         messages.put(msgId, rootOf(msgId), text, death.timeMillis());
@@ -165,12 +171,18 @@ final class DeadLetterTable {
     }
 
     long size(DeadLetterFilter filter) {
-        return filter.equals(DeadLetterFilter.NONE) ? messages.size() : sizeOf(setOf(filter));
+        return filter.equals(DeadLetterFilter.NONE)
+                ? messages.size()
+                : setsOf(filter).stream().mapToLong(this::sizeOf).sum();
     }
 
     /** Returns the next ids of a source or group, beyond {@code fromMsgId}. */
     List<Long> ids(DeadLetterFilter filter, long fromMsgId, int limit, boolean newestFirst) {
-        return pairedWith(members, setOf(filter), fromMsgId, limit, newestFirst);
+        return setsOf(filter).stream()
+                .flatMap(set -> pairedWith(members, set, fromMsgId, limit, newestFirst).stream())
+                .sorted(newestFirst ? Comparator.reverseOrder() : Comparator.naturalOrder())
+                .limit(limit)
+                .toList();
     }
 
     /** Returns the oldest messages that have the same original as this one, which may be among them. */
@@ -193,17 +205,23 @@ final class DeadLetterTable {
 
     /** Summarizes the lines of the queue or of a source, the texts of a line, or one text. Its cost does not depend on how many there are. */
     Summary summary(DeadLetterFilter filter, int maxGroups) {
-        long set = filter.equals(DeadLetterFilter.NONE) ? ALL : setOf(filter);
-        if (set != NO_SET && !filter.groupId().isEmpty() && lineOf(set) != NO_SET) {
-            return new Summary(List.of(describe(set)), 1, sizeOf(set), uncounted);
+        List<Long> sets = filter.equals(DeadLetterFilter.NONE) ? List.of(ALL) : setsOf(filter);
+        if (!sets.isEmpty() && !filter.groupId().isEmpty() && lineOf(sets.get(0)) != NO_SET) {
+            return new Summary(List.of(describe(sets.get(0))), 1, size(filter), uncounted);
         }
-        List<Group> largest = new ArrayList<>();
-        for (long[] rank = ranks.higher(set, Long.MIN_VALUE, 0);
-                rank != null && rank[0] == set && largest.size() < maxGroups;
-                rank = ranks.higher(rank)) {
-            largest.add(describe(rank[2]));
-        }
-        return new Summary(largest, rankCounts.getOrDefault(set, 0), size(filter), uncounted);
+        List<Group> largest = sets.stream()
+                .flatMap(set -> Stream.iterate(
+                                ranks.higher(set, Long.MIN_VALUE, 0),
+                                rank -> rank != null && rank[0] == set,
+                                rank -> ranks.higher(rank))
+                        .limit(maxGroups))
+                .sorted(Comparator.comparingLong(rank -> rank[1]))
+                .limit(maxGroups)
+                .map(rank -> describe(rank[2]))
+                .toList();
+        long groupCount =
+                sets.stream().mapToLong(set -> rankCounts.getOrDefault(set, 0)).sum();
+        return new Summary(largest, groupCount, size(filter), uncounted);
     }
 
     private Group describe(long group) {
@@ -219,15 +237,22 @@ final class DeadLetterTable {
         return ESTIMATED_ROW_BYTES * ((long) messages.size() + groups.size());
     }
 
-    private long setOf(DeadLetterFilter filter) {
-        long source = sourceNumbers.getOrDefault(filter.source(), NO_SET);
+    /** Returns the sets whose members match: one group, or the sources of one name. */
+    private List<Long> setsOf(DeadLetterFilter filter) {
+        List<Long> sources = Stream.of(EndpointKind.values())
+                .filter(kind -> filter.sourceKind().orElse(kind) == kind)
+                .map(kind -> sourceNumbers.getOrDefault(new Source(kind, filter.source()), NO_SET))
+                .filter(source -> source != NO_SET)
+                .toList();
         if (filter.groupId().isEmpty()) {
-            return source;
+            return sources;
         }
         long group = GROUP_ID.matcher(filter.groupId()).matches()
                 ? groupNumbers.getOrDefault(HexFormat.fromHexDigitsToLong(filter.groupId()), NO_SET)
                 : NO_SET;
-        return group == NO_SET || filter.source().isEmpty() || sourceOf(group) == source ? group : NO_SET;
+        return group != NO_SET && (filter.source().isEmpty() || sources.contains(sourceOf(group)))
+                ? List.of(group)
+                : List.of();
     }
 
     private long sizeOf(long set) {

@@ -95,7 +95,12 @@ final class DeadLetters {
                 slot.alias() == null ? null : slot.alias().firstDeath();
         DeadLetterEvent firstDeath = earlierDeath == null
                 ? new DeadLetterEvent(
-                        reason, source.name(), draft.nowMillis(), deliveries, recoveryCommitNo(ref, draft))
+                        reason,
+                        source.name(),
+                        draft.nowMillis(),
+                        deliveries,
+                        recoveryCommitNo(ref, draft),
+                        source.kind() == EndpointKind.TOPIC_ENDPOINT)
                 : earlierDeath;
         Alias alias = new Alias(
                 slot.rootMsgId(),

@@ -109,10 +109,12 @@ public record EngineMessages(CallScope scope, EndpointKind kind, String name) im
     }
 
     private ActionRange rangeOf(MessageSelection selection) {
-        if (selection.groupId().isEmpty()) {
+        DeadLetterFilter filter = selection.deadLetters();
+        if (filter.equals(DeadLetterFilter.NONE)) {
             return new ActionRange(null, selection.throughMsgId());
         }
-        DeadLetterFilter group = new DeadLetterFilter("", requireGroupId(selection.groupId()));
+        DeadLetterFilter group =
+                filter.groupId().isEmpty() ? filter : filter.withGroupId(requireGroupId(filter.groupId()));
         return withGroups(groups -> new ActionRange(
                 groups.ids(group, false, DeadLetterIndex.NO_DEADLINE).orElseThrow(), selection.throughMsgId()));
     }

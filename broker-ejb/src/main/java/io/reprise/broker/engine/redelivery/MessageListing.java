@@ -9,6 +9,7 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.Alias;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.state.EndpointState;
+import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.delivery.DeliveryFailure;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -127,7 +128,8 @@ record MessageListing(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                ""));
+                "",
+                Optional.empty()));
     }
 
     private MessageView view(MessageSlot slot) {
@@ -139,6 +141,8 @@ record MessageListing(
 
     private MessageView view(MessageSlot slot, Optional<DeliveryFailure> failure) {
         MessageStatus status = dispatch.status(slot.msgId());
+        Optional<DeadLetter> death = Optional.ofNullable(slot.deadLetter());
+        EndpointKind sourceKind = ReturnPath.kindOfSource(slot.alias(), core.directory());
         return new MessageView(
                 slot.msgId(),
                 new ReplicationGroupMsgId(originBits, slot.rootMsgId()),
@@ -151,12 +155,12 @@ record MessageListing(
                 status.state(),
                 status.delayedUntilMillis(),
                 status.state() == MessageState.HELD ? heldReason(slot, status) : "",
-                Optional.ofNullable(slot.deadLetter()),
+                death,
                 failure,
                 dispatch.reservations().pendingAction(slot.msgId()),
-                Optional.ofNullable(slot.deadLetter())
-                        .map(death -> DeadLetterGroup.textIdOf(death, failureAtDeath(slot)))
-                        .orElse(""));
+                death.map(each -> DeadLetterGroup.textIdOf(sourceKind, each, failureAtDeath(slot)))
+                        .orElse(""),
+                death.map(each -> sourceKind));
     }
 
     private String heldReason(MessageSlot slot, MessageStatus status) {

@@ -38,6 +38,17 @@ record ReturnPath(List<Long> endpointIds) {
         return new ReturnPath(List.copyOf(ids));
     }
 
+    /** Returns the kind of a dead letter's original source. The releases 1.x did not store it, so the source itself is asked too. */
+    static EndpointKind kindOfSource(@Nullable Alias alias, EndpointDirectory directory) {
+        DeadLetterEvent first = alias == null ? null : alias.firstDeath();
+        if (first != null && first.onTopicEndpoint()) {
+            return EndpointKind.TOPIC_ENDPOINT;
+        }
+        List<Long> ids = of(alias, directory).endpointIds();
+        EndpointConfig source = ids.isEmpty() ? null : directory.byId(ids.get(0));
+        return source == null ? EndpointKind.QUEUE : source.kind();
+    }
+
     /** Earlier versions stored only the name of the original source. */
     private static long idOf(String name, EndpointDirectory directory) {
         EndpointConfig queue = directory.byName(EndpointKind.QUEUE, name);

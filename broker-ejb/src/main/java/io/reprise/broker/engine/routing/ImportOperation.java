@@ -246,7 +246,13 @@ final class ImportOperation extends Operation {
                         true,
                         source.id(),
                         source.name(),
-                        new DeadLetterEvent(reason, source.name(), draft.nowMillis(), 0)))
+                        new DeadLetterEvent(
+                                reason,
+                                source.name(),
+                                draft.nowMillis(),
+                                0,
+                                0,
+                                source.kind() == EndpointKind.TOPIC_ENDPOINT)))
                 .orElseGet(() -> Alias.ofCopy(rootMsgId, endpoint.id(), endpoint.name()));
     }
 

@@ -1,16 +1,16 @@
 package io.reprise.broker.engine.erasure;
 
-import io.reprise.broker.model.management.EndpointMessages;
-import io.reprise.broker.model.endpoint.EndpointKind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.engine.fixture.LargeMessages;
 import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.erasure.ErasureCriteria;
 import io.reprise.broker.model.erasure.ErasureView;
 import io.reprise.broker.model.history.MessageHistoryQuery;
+import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.MessageBuilder;
@@ -211,7 +211,9 @@ class ErasurePlacesTest extends ErasureFixture {
 
         erase(byId(msgId));
 
-        assertThat(broker.administration.messageHistory(MessageHistoryQuery.msgId(msgId)).histories())
+        assertThat(broker.administration
+                        .messageHistory(MessageHistoryQuery.msgId(msgId))
+                        .histories())
                 .singleElement()
                 .asString()
                 .contains("Failed on queue 'q'")

@@ -86,12 +86,22 @@ class StoredMovesFormat1Test {
                 true,
                 2,
                 "q",
-                new DeadLetterEvent(DeathReason.REDELIVERY, "q", 1, 5, 300),
+                new DeadLetterEvent(DeathReason.REDELIVERY, "q", 1, 5, 300, false),
                 new DeliveryFailure("E", "m"));
 
         byte[] head = EntryCodec.encode(new EntryHead(8, 1, 0, 0, List.of(moved(8, true, alias)), List.of()));
 
         assertThat(HexFormat.of().formatHex(head)).contains("0713020171" + "0001710105" + "ac02" + "0145016d");
+        assertThat(EntryCodec.decode(head).messages().get(0).alias()).isEqualTo(alias);
+    }
+
+    @Test
+    void marksADeadLetterOfATopicEndpointInTheAliasKind() {
+        Alias alias = new Alias(7, true, 2, "q", new DeadLetterEvent(DeathReason.REDELIVERY, "q", 1, 5, 0, true));
+
+        byte[] head = EntryCodec.encode(new EntryHead(8, 1, 0, 0, List.of(moved(8, true, alias)), List.of()));
+
+        assertThat(HexFormat.of().formatHex(head)).contains("0721020171" + "0001710105");
         assertThat(EntryCodec.decode(head).messages().get(0).alias()).isEqualTo(alias);
     }
 

@@ -51,9 +51,11 @@ final class DeadLetterGroupCounts implements Invariant {
     private static void addText(
             MessageView message, Optional<DeliveryFailure> failure, Map<String, Map<String, Long>> lines) {
         message.deadLetter()
-                .ifPresent(
-                        death -> lines.computeIfAbsent(DeadLetterGroup.lineIdOf(death, failure), id -> new HashMap<>())
-                                .merge(message.deadLetterGroupId(), 1L, Long::sum));
+                .ifPresent(death -> lines.computeIfAbsent(
+                                DeadLetterGroup.lineIdOf(
+                                        message.deathEndpointKind().orElseThrow(), death, failure),
+                                id -> new HashMap<>())
+                        .merge(message.deadLetterGroupId(), 1L, Long::sum));
     }
 
     private static void checkLines(EndpointMessages dead, Map<String, Map<String, Long>> listed) {

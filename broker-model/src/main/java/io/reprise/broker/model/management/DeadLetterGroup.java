@@ -2,6 +2,7 @@ package io.reprise.broker.model.management;
 
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.DeliveryFailure;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.UUID;
@@ -20,8 +21,9 @@ public record DeadLetterGroup(
      * Returns the id that selects all that one line has thrown. It depends on the source endpoint, the reason, the root cause's class, and
      * {@linkplain DeliveryFailure#thrownAt where that was thrown}. Without a stack trace, the classes and a webhook's status stand for the line.
      */
-    public static String lineIdOf(DeadLetter death, Optional<DeliveryFailure> failure) {
+    public static String lineIdOf(EndpointKind sourceKind, DeadLetter death, Optional<DeliveryFailure> failure) {
         return hash(
+                sourceKind,
                 death,
                 failure.filter(each -> !each.thrownAt().isEmpty())
                         .map(each -> each.rootCause().exceptionClass() + "\n" + each.thrownAt())
@@ -33,8 +35,11 @@ public record DeadLetterGroup(
      * Returns the id that selects one text of a {@linkplain #lineIdOf line}. It also depends on the wrapping exception's class, and on the root
      * cause's message without its values. The names of columns, constraints and fields count.
      */
-    public static String textIdOf(DeadLetter death, Optional<DeliveryFailure> failure) {
-        return hash(death, "pattern\n" + failure.map(DeadLetterGroup::textOf).orElse(""));
+    public static String textIdOf(EndpointKind sourceKind, DeadLetter death, Optional<DeliveryFailure> failure) {
+        return hash(
+                sourceKind,
+                death,
+                "pattern\n" + failure.map(DeadLetterGroup::textOf).orElse(""));
     }
 
     private static String textOf(DeliveryFailure failure) {
@@ -50,8 +55,9 @@ public record DeadLetterGroup(
                 text);
     }
 
-    private static String hash(DeadLetter death, String cause) {
-        String key = String.join("\n", death.endpointName(), death.reason().text(), cause);
+    private static String hash(EndpointKind sourceKind, DeadLetter death, String cause) {
+        String source = (sourceKind == EndpointKind.QUEUE ? "" : "\n") + death.endpointName();
+        String key = String.join("\n", source, death.reason().text(), cause);
         return UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8))
                 .toString()
                 .replace("-", "")

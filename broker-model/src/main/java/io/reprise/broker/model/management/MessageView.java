@@ -2,6 +2,7 @@ package io.reprise.broker.model.management;
 
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.DeliveryFailure;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import java.util.Optional;
 
@@ -23,6 +24,7 @@ import java.util.Optional;
  * @param lastFailure the last exception that a consumer threw for it, if known
  * @param pendingAction the action that takes effect when its running attempt ends
  * @param deadLetterGroupId the id of its {@linkplain DeadLetterGroup#textIdOf text}; empty if it is not a dead letter
+ * @param deathEndpointKind the kind of the endpoint that {@code deadLetter} names; empty if it is not a dead letter
  */
 public record MessageView(
         long msgId,
@@ -39,4 +41,5 @@ public record MessageView(
         Optional<DeadLetter> deadLetter,
         Optional<DeliveryFailure> lastFailure,
         Optional<MessageAction> pendingAction,
-        String deadLetterGroupId) {}
+        String deadLetterGroupId,
+        Optional<EndpointKind> deathEndpointKind) {}

@@ -311,9 +311,12 @@ final class ActionOperations {
     }
 
     private static Schema<?> selection(String subject) {
-        return Fields.of(subject + " Set selector or groupId; without either, all match.")
+        return Fields.of(subject
+                        + " A message must match every field that is set. Do not set both selector and groupId.")
                 .text("selector", "A Jakarta Messaging selector.")
                 .text("groupId", "A line or a text from deadLetterLines.")
+                .text("deathEndpointName", "The endpoint from which they were dead-lettered.")
+                .oneOf("deathEndpointType", "Its type. Requires deathEndpointName.", "queue", "topicEndpoint")
                 .number(
                         "throughMsgId",
                         "The highest msgId to take, which spares the messages that arrived after a count.")

@@ -9,6 +9,7 @@ import io.reprise.broker.it.suite.TestSchema;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.delivery.DeliveryFailure;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.DeadLetterGroup;
 import jakarta.json.Json;
 import jakarta.persistence.Entity;
@@ -174,7 +175,9 @@ class FailureTextsTest {
                 Map<String, String> texts = new HashMap<>();
                 for (String value : values) {
                     DeliveryFailure failure = failureOf(cause, value);
-                    texts.put(DeadLetterGroup.textIdOf(DEATH, Optional.of(failure)), failure.message());
+                    texts.put(
+                            DeadLetterGroup.textIdOf(EndpointKind.QUEUE, DEATH, Optional.of(failure)),
+                            failure.message());
                 }
                 softly.assertThat(texts).as("one cause").hasSize(1);
                 texts.forEach((id, text) -> softly.assertThat(earlier.put(id, text))

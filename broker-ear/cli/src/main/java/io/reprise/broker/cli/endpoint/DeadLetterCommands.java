@@ -2,7 +2,6 @@ package io.reprise.broker.cli.endpoint;
 
 import io.reprise.broker.cli.connection.Semp;
 import io.reprise.broker.cli.connection.Session;
-import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.cli.terminal.SuggestedCommand;
@@ -38,77 +37,34 @@ public record DeadLetterCommands(Session session) {
                 description = "Default: the dead message queue of QUEUE, or " + DEFAULT_QUEUE + ".")
         private @Nullable String deadQueue;
 
-        Optional<String> origin() {
-            return Optional.ofNullable(queue).filter(name -> !name.equals(DEFAULT_QUEUE));
-        }
+        @Option(
+                names = "--topic-endpoint",
+                description = "QUEUE is a topic endpoint. Needed only if a queue has the same name.")
+        private boolean topicEndpoint;
 
-        @Nullable
-        String where() {
-            return origin().map(DeadLetterCommands::failedOn).orElse(null);
-        }
-
-        String where(String cause) {
-            return origin().map(name -> failedOn(name) + ",").orElse("")
-                    + Semp.equalTo("deadLetterGroupId", cause.toLowerCase(Locale.ROOT));
-        }
-
-        String deadQueue(Semp semp) {
-            return deadQueue != null ? deadQueue : DeadLetterCommands.deadQueue(semp, queue);
-        }
-    }
-
-    /** Returns the dead message queue of the queue with this name, or else of the topic endpoint. Without a name, returns the default one. */
-    public static String deadQueue(Semp semp, @Nullable String name) {
-        if (name == null || name.equals(DEFAULT_QUEUE)) {
-            return DEFAULT_QUEUE;
-        }
-        try {
-            return deadQueueOf(semp, Endpoint.queue(name));
-        } catch (CommandFailure noQueue) {
-            if (noQueue.exitCode() != ExitCode.NOT_FOUND) {
-                throw noQueue;
-            }
-            return deadQueueOfTopicEndpoint(semp, name, noQueue);
-        }
-    }
-
-    private static String deadQueueOfTopicEndpoint(Semp semp, String name, CommandFailure ifMissing) {
-        try {
-            return deadQueueOf(semp, new Endpoint(Endpoint.Kind.TOPIC_ENDPOINT, name));
-        } catch (CommandFailure failure) {
-            throw failure.exitCode() == ExitCode.NOT_FOUND ? ifMissing : failure;
+        DeadLetterSource resolve(Semp semp) {
+            return DeadLetterSource.of(semp, queue, topicEndpoint, deadQueue);
         }
     }
 
     /** Returns advice if the endpoint's dead message queue holds messages from it. */
     public static Optional<String> retryAdvice(Session session, Endpoint endpoint) {
         Semp semp = session.semp();
-        String deadQueue = deadQueueOf(semp, endpoint);
-        if (semp.list(Semp.queue(deadQueue) + "/msgs", failedOn(endpoint.name()), 1)
-                .isEmpty()) {
+        DeadLetterSource source = DeadLetterSource.of(semp, endpoint);
+        if (semp.list(source.deadQueue().path() + "/msgs", source.where(), 1).isEmpty()) {
             return Optional.empty();
         }
-        SuggestedCommand retry = session.suggest("dead retry");
-        // A queue hides a topic endpoint of the same name.
-        if (endpoint.kind() == Endpoint.Kind.TOPIC_ENDPOINT && !deadQueue.equals(deadQueue(semp, endpoint.name()))) {
-            retry = retry.with("--dead-queue", deadQueue);
-        }
-        return Optional.of(deadQueue + " holds messages from " + endpoint.name() + ". To retry them, run: "
-                + retry.on(endpoint.name()));
-    }
-
-    private static String failedOn(String endpointName) {
-        return Semp.equalTo("deathEndpointName", endpointName);
-    }
-
-    private static String deadQueueOf(Semp semp, Endpoint endpoint) {
-        String name = Fields.text(semp.monitor(endpoint.path()), "deadMsgQueue");
-        return name.isEmpty() ? DEFAULT_QUEUE : name;
+        SuggestedCommand retry = session.suggest(
+                source.equals(DeadLetterSource.of(semp, endpoint.name(), false, null))
+                        ? "dead retry"
+                        : "dead retry --topic-endpoint");
+        return Optional.of(source.deadQueue().name() + " holds messages from " + endpoint.name()
+                + ". To retry them, run: " + retry.on(endpoint.name()));
     }
 
     @Command(description = "List dead messages with the reason and the last exception.")
     void list(
-            @Mixin Source source,
+            @Mixin Source options,
             @Mixin MessageList messages,
             @Option(
                             names = "--cause",
@@ -116,11 +72,9 @@ public record DeadLetterCommands(Session session) {
                             description = "List only this line or text of 'dead causes'.")
                     @Nullable
                     String cause) {
+        DeadLetterSource source = options.resolve(session.semp());
         session.print(
-                messages.read(
-                        session,
-                        Endpoint.queue(source.deadQueue(session.semp())),
-                        cause == null ? source.where() : source.where(cause)),
+                messages.read(session, source.deadQueue(), cause == null ? source.where() : source.where(cause)),
                 new Table()
                         .column("ID", "msgId")
                         .time("FAILED", "deathTime")
@@ -134,13 +88,14 @@ public record DeadLetterCommands(Session session) {
     }
 
     @Command(description = "List the lines that threw, largest first, each with its most frequent texts.")
-    void causes(@Mixin Source source) {
-        new DeadLetterCauses(session, Endpoint.queue(source.deadQueue(session.semp())), source.where()).print();
+    void causes(@Mixin Source options) {
+        DeadLetterSource source = options.resolve(session.semp());
+        new DeadLetterCauses(session, source.deadQueue(), source.where()).print();
     }
 
     @Command(description = "Return dead messages to their source queues. Exits with 1 if some could not be returned.")
     void retry(
-            @Mixin Source source,
+            @Mixin Source options,
             @Option(names = "--id", paramLabel = "ID", description = "Retry only this message.") @Nullable Long id,
             @Option(
                             names = "--cause",
@@ -151,20 +106,17 @@ public record DeadLetterCommands(Session session) {
         if (id != null && cause != null) {
             throw ExitCode.USAGE.failure("Give either --id or --cause.");
         }
-        String deadQueue = source.deadQueue(session.semp());
+        DeadLetterSource source = options.resolve(session.semp());
         if (id != null) {
-            retryOne(source, Semp.queue(deadQueue) + "/msgs/" + id);
+            retryOne(source.require(session.semp(), id));
             return;
         }
-        String selector = source.origin()
-                .map(name -> "JMS_Reprise_DeathQueue = '" + name.replace("'", "''") + "'")
-                .orElse(null);
         JsonObject result = BulkAction.run(
                 session,
-                Endpoint.queue(deadQueue),
+                source.deadQueue(),
                 "retryMsgs",
                 cause == null
-                        ? BulkAction.selecting(selector)
+                        ? Map.copyOf(source.origin())
                         : countGroup(source, cause).bound(Map.of("groupId", cause)));
         session.print(result, "Retried " + Fields.messages(result, "retriedMsgCount") + ".");
         if (Fields.number(result, "stayedMsgCount") > 0) {
@@ -175,10 +127,11 @@ public record DeadLetterCommands(Session session) {
 
     @Command(description = "Delete the dead messages of one line or text.")
     void delete(
-            @Mixin Source source,
+            @Mixin Source options,
             @Option(names = "--cause", required = true, paramLabel = "CAUSE_ID", description = "As in 'dead causes'.")
                     String cause) {
-        Endpoint deadQueue = Endpoint.queue(source.deadQueue(session.semp()));
+        DeadLetterSource source = options.resolve(session.semp());
+        Endpoint deadQueue = source.deadQueue();
         CountedMessages counted = countGroup(source, cause);
         session.confirm(() -> "This deletes " + Fields.messages(counted.count()) + " from " + deadQueue.describe()
                 + ", with " + describeCause(deadQueue, source, cause) + "." + counted.caveat());
@@ -191,7 +144,7 @@ public record DeadLetterCommands(Session session) {
     }
 
     /** Shows a line's texts. They are read after the count, so they cover all that is deleted. */
-    private String describeCause(Endpoint deadQueue, Source source, String id) {
+    private String describeCause(Endpoint deadQueue, DeadLetterSource source, String id) {
         return new DeadLetterCauses(session, deadQueue, source.where())
                 .previewTexts(id.toLowerCase(Locale.ROOT), session.terminal().aside())
                 .map(texts -> "all " + texts + " texts of this line")
@@ -208,9 +161,9 @@ public record DeadLetterCommands(Session session) {
                 .orElse("the cause " + id);
     }
 
-    private CountedMessages countGroup(Source source, String id) {
+    private CountedMessages countGroup(DeadLetterSource source, String id) {
         Semp semp = session.semp();
-        CountedMessages counted = CountedMessages.read(semp, Endpoint.queue(source.deadQueue(semp)), source.where(id));
+        CountedMessages counted = CountedMessages.read(semp, source.deadQueue(), source.where(id));
         if (counted.count() == 0) {
             throw ExitCode.NOT_FOUND.failure(
                     "No dead messages have the cause '" + id + "'. See " + session.mention("dead causes") + ".");
@@ -220,11 +173,10 @@ public record DeadLetterCommands(Session session) {
 
     @Command(description = "Replace a dead message with one that has a corrected body, and retry that.")
     void edit(
-            @Mixin Source source,
+            @Mixin Source options,
             @Option(names = "--id", required = true, paramLabel = "ID", description = "As in 'dead list'.") long id,
             @ArgGroup(multiplicity = "1") Correction correction) {
-        String message = Semp.queue(source.deadQueue(session.semp())) + "/msgs/" + id;
-        requireSource(source, message);
+        String message = options.resolve(session.semp()).require(session.semp(), id);
         String action = session.semp().path("action", message + "/editAndRetry");
         String text = correction.file == null
                 ? correction.text
@@ -245,15 +197,7 @@ public record DeadLetterCommands(Session session) {
         private @Nullable Path file;
     }
 
-    private void requireSource(Source source, String message) {
-        String origin = Fields.text(session.semp().monitor(message), "deathEndpointName");
-        if (!source.origin().orElse(origin).equals(origin)) {
-            throw ExitCode.FAILED.failure("The message came from another endpoint: '" + origin + "'.");
-        }
-    }
-
-    private void retryOne(Source source, String message) {
-        requireSource(source, message);
+    private void retryOne(String message) {
         session.semp().action(message + "/retry", Map.of());
         session.print(Fields.object(Map.of("retriedMsgCount", 1, "stayedMsgCount", 0)), "Retried 1 message.");
     }

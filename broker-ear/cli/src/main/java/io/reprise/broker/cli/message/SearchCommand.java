@@ -3,13 +3,14 @@ package io.reprise.broker.cli.message;
 import io.reprise.broker.cli.connection.BrokerHttp;
 import io.reprise.broker.cli.connection.Semp;
 import io.reprise.broker.cli.connection.Session;
-import io.reprise.broker.cli.endpoint.DeadLetterCommands;
+import io.reprise.broker.cli.endpoint.DeadLetterSource;
 import io.reprise.broker.cli.endpoint.MessageList;
 import io.reprise.broker.cli.replay.LogCommands;
 import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Table;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -58,23 +59,24 @@ public final class SearchCommand implements Runnable {
                 || (selector != null && selector.isBlank())) {
             throw ExitCode.USAGE.failure("Say what to find, with --correlation-id, --message-id or --selector.");
         }
-        String where = where();
-        String query = collection()
+        DeadLetterSource source = dead ? DeadLetterSource.of(session.semp(), queue, false, null) : null;
+        String where = where(source == null ? null : source.where());
+        String query = collection(source)
                 + (where.isEmpty() ? "" : "&where=" + BrokerHttp.encode(where))
                 + (selector == null ? "" : "&selector=" + BrokerHttp.encode(selector));
         pages.run(session, query, rows -> session.print(rows, table()));
     }
 
-    private String collection() {
-        Semp semp = session.semp();
+    private String collection(@Nullable DeadLetterSource source) {
         if (log) {
             return LogCommands.path(LogCommands.require(session)) + "/msgs?order=desc";
         }
-        return Semp.queue(queue == null || dead ? DeadLetterCommands.deadQueue(semp, queue) : queue)
-                + "/msgs?content=true";
+        return (source == null
+                        ? Semp.queue(Objects.requireNonNull(queue))
+                        : source.deadQueue().path()) + "/msgs?content=true";
     }
 
-    private String where() {
+    private String where(@Nullable String origin) {
         List<String> comparisons = new ArrayList<>();
         if (correlationId != null) {
             comparisons.add(Semp.equalTo("correlationId", correlationId));
@@ -83,8 +85,8 @@ public final class SearchCommand implements Runnable {
             comparisons.add(
                     Semp.equalTo(messageId.startsWith("rmid1:") ? "replicationGroupMsgId" : "messageId", messageId));
         }
-        if (dead && queue != null && !queue.equals(DeadLetterCommands.DEFAULT_QUEUE)) {
-            comparisons.add(Semp.equalTo("deathEndpointName", queue));
+        if (origin != null) {
+            comparisons.add(origin);
         }
         return String.join(",", comparisons);
     }

@@ -29,17 +29,17 @@ final class DeadLetterLineListing implements Listing {
     private final AttributeTable<DeadLetterGroup> attributes;
     private final EndpointMessages messages;
     private final SearchTime time;
-    private final String origin;
+    private final DeadLetterFilter origin;
     private final RowListing rows;
     private @Nullable DeadLetterCounts counts;
 
-    /** @param origin the endpoint on which the messages failed; empty for any */
+    /** @param origin limits the lines to one source */
     DeadLetterLineListing(
             EndpointCall call,
             AttributeTable<DeadLetterGroup> attributes,
             EndpointMessages messages,
             SearchTime time,
-            String origin) {
+            DeadLetterFilter origin) {
         this.call = call;
         this.attributes = attributes;
         this.messages = messages;
@@ -57,7 +57,7 @@ final class DeadLetterLineListing implements Listing {
     private DeadLetterCounts counts() {
         if (counts == null) {
             EndpointActions.requireQueue(call);
-            counts = messages.countDeadLetters(new DeadLetterFilter(origin, ""), time.remaining());
+            counts = messages.countDeadLetters(origin, time.remaining());
         }
         return counts;
     }
@@ -66,7 +66,8 @@ final class DeadLetterLineListing implements Listing {
     private Row row(DeadLetterGroup line) {
         Map<String, Object> values = attributes.read(line, call.vpn(), call.name());
         if (line.id().isEmpty()) {
-            values.put(MessageListing.SOURCE, origin);
+            values.put(DeadLetterSource.NAME, origin.source());
+            values.put(DeadLetterSource.TYPE, DeadLetterSource.text(origin.sourceKind()));
             return new Row("others", values, Map.of());
         }
         return new Row((Long.MAX_VALUE - line.messages()) + " " + line.id(), values, Map.of());
@@ -77,7 +78,7 @@ final class DeadLetterLineListing implements Listing {
         String lineId = String.valueOf(row.attributes().get("groupId"));
         DeadLetterCounts texts = lineId.isEmpty()
                 ? new DeadLetterCounts(List.of(), 0, 0)
-                : messages.countDeadLetters(new DeadLetterFilter(origin, lineId), Duration.ZERO);
+                : messages.countDeadLetters(origin.withGroupId(lineId), Duration.ZERO);
         Map<String, Object> values = new LinkedHashMap<>(row.attributes());
         values.put(
                 TEXTS,
@@ -113,13 +114,20 @@ final class DeadLetterLineListing implements Listing {
 
     @Override
     public Set<String> indexedFields() {
-        return Set.of(MessageListing.SOURCE);
+        return Set.of(DeadLetterSource.NAME, DeadLetterSource.TYPE);
     }
 
     @Override
     public Listing narrowedTo(Map<String, String> values) {
         return new DeadLetterLineListing(
-                call, attributes, messages, time, values.getOrDefault(MessageListing.SOURCE, ""));
+                call,
+                attributes,
+                messages,
+                time,
+                DeadLetterSource.filter(
+                        values.getOrDefault(DeadLetterSource.NAME, ""),
+                        values.getOrDefault(DeadLetterSource.TYPE, ""),
+                        ""));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.reprise.broker.web.management.message;
 
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.DeliveryFailure;
+import io.reprise.broker.model.management.DeadLetterFilter;
 import io.reprise.broker.model.management.DeadLetterGroup;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageView;
@@ -43,7 +44,7 @@ public final class DeadLetterLineResource extends EngineResource {
                 call.semp(),
                 Set.of(SearchTime.PARAMETER),
                 (parameters, problems) -> new DeadLetterLineListing(
-                        call, attributes, messages, new SearchTime(parameters, problems), ""));
+                        call, attributes, messages, new SearchTime(parameters, problems), DeadLetterFilter.NONE));
     }
 
     private static AttributeTable<DeadLetterGroup> withFailures(AttributeTable<DeadLetterGroup> table) {
@@ -62,8 +63,11 @@ public final class DeadLetterLineResource extends EngineResource {
                 .text("groupId", DeadLetterGroup::id)
                 .number("msgCount", DeadLetterGroup::messages)
                 .text(
-                        "deathEndpointName",
+                        DeadLetterSource.NAME,
                         group -> death(group).map(DeadLetter::endpointName).orElse(""))
+                .text(
+                        DeadLetterSource.TYPE,
+                        group -> group.sample().map(DeadLetterSource::typeOf).orElse(""))
                 .text(
                         "deathReason",
                         group ->

@@ -4,7 +4,6 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ActionCounts;
-import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageAction;
 import io.reprise.broker.model.management.MessageSelection;
 import io.reprise.broker.model.management.RetryResult;
@@ -55,7 +54,7 @@ public final class EndpointActions extends EngineResource {
     public Response retryMsgs(@BeanParam EndpointCall call, InputStream json) {
         MessageSelection selection = readSelection(call, json);
         requireQueue(call);
-        RetryResult result = retry(call.messages(routing, redelivery), selection);
+        RetryResult result = call.messages(routing, redelivery).retrySelected(selection);
         Map<String, Object> notRetried = new LinkedHashMap<>();
         result.stayed().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
@@ -69,16 +68,6 @@ public final class EndpointActions extends EngineResource {
                         result.stayedMsgs(),
                         "stayed",
                         notRetried));
-    }
-
-    /** Prefers the operations that every format level has. */
-    private static RetryResult retry(EndpointMessages messages, MessageSelection selection) {
-        if (selection.throughMsgId() != Long.MAX_VALUE) {
-            return messages.retrySelected(selection);
-        }
-        return selection.groupId().isEmpty()
-                ? messages.retry(selection.selector())
-                : messages.retryGroup(selection.groupId());
     }
 
     /** Deletes messages, except those in their first attempt, and returns their number. */
@@ -99,10 +88,7 @@ public final class EndpointActions extends EngineResource {
 
     private Response actOnAll(EndpointCall call, InputStream json, MessageAction action, String countName) {
         MessageSelection selection = readSelection(call, json);
-        EndpointMessages messages = call.messages(routing, redelivery);
-        ActionCounts counts = selection.groupId().isEmpty() && selection.throughMsgId() == Long.MAX_VALUE
-                ? messages.actOnAll(selection.selector(), action, ATTEMPT_WAIT)
-                : messages.actOnSelected(selection, action, ATTEMPT_WAIT);
+        ActionCounts counts = call.messages(routing, redelivery).actOnSelected(selection, action, ATTEMPT_WAIT);
         return SempResponses.done(call.semp(), Map.of(countName, counts.done(), "pendingMsgCount", counts.pending()));
     }
 
@@ -154,12 +140,19 @@ public final class EndpointActions extends EngineResource {
     }
 
     private static MessageSelection readSelection(EndpointCall call, InputStream json) {
-        JsonFields fields = JsonFields.ofBody(call.semp().uri(), json, Set.of(SELECTOR, GROUP, THROUGH));
+        JsonFields fields = JsonFields.ofBody(
+                call.semp().uri(),
+                json,
+                Set.of(SELECTOR, GROUP, THROUGH, DeadLetterSource.NAME, DeadLetterSource.TYPE));
         fields.rejectBoth(SELECTOR, GROUP);
         String group = fields.text(GROUP, "the id of a group of dead letters").orElse("");
         long throughMsgId = fields.number(THROUGH, 0, Long.MAX_VALUE, "the msgId of the newest message to take")
                 .orElse(Long.MAX_VALUE);
-        return new MessageSelection(readSelector(fields), group, throughMsgId);
+        String source =
+                fields.text(DeadLetterSource.NAME, "the name of an endpoint").orElse("");
+        String type =
+                fields.text(DeadLetterSource.TYPE, "queue or topicEndpoint").orElse("");
+        return new MessageSelection(readSelector(fields), DeadLetterSource.filter(source, type, group), throughMsgId);
     }
 
     /** Returns "" for all messages. An empty selector is refused, because its sender probably did not mean all. */

@@ -27,7 +27,6 @@ public record MessageListing(
         DeadLetterFilter filter,
         boolean newestFirst)
         implements Listing {
-    static final String SOURCE = "deathEndpointName";
     private static final String GROUP = "deadLetterGroupId";
     /** The highest id that a cursor can hold. */
     private static final long AFTER_NEWEST = 999_999_999_999_999_999L;
@@ -83,13 +82,15 @@ public record MessageListing(
 
     @Override
     public Set<String> indexedFields() {
-        return Set.of(SOURCE, GROUP);
+        return Set.of(DeadLetterSource.NAME, DeadLetterSource.TYPE, GROUP);
     }
 
     @Override
     public Listing narrowedTo(Map<String, String> values) {
-        DeadLetterFilter narrowed =
-                new DeadLetterFilter(values.getOrDefault(SOURCE, ""), values.getOrDefault(GROUP, ""));
+        DeadLetterFilter narrowed = DeadLetterSource.filter(
+                values.getOrDefault(DeadLetterSource.NAME, ""),
+                values.getOrDefault(DeadLetterSource.TYPE, ""),
+                values.getOrDefault(GROUP, ""));
         return new MessageListing(messages, call, withContent, search, narrowed, newestFirst);
     }
 

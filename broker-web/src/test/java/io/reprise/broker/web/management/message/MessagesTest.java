@@ -81,7 +81,8 @@ class MessagesTest {
                 deadLetter,
                 Optional.empty(),
                 Optional.empty(),
-                "0123456789ab");
+                "0123456789ab",
+                Optional.of(EndpointKind.TOPIC_ENDPOINT));
         server.spy()
                 .intercept(
                         EndpointMessages.class,
@@ -96,6 +97,7 @@ class MessagesTest {
                         + "\"topic\":\"t3\",\"size\":10,\"priority\":4,\"spooledTime\":5,\"expiryTime\":8,"
                         + "\"deliveryCount\":2,\"redelivered\":true,\"state\":\"delayed\",\"delayedUntil\":10,"
                         + "\"heldReason\":\"\",\"deathReason\":\"ttl\",\"deathEndpointName\":\"home\","
+                        + "\"deathEndpointType\":\"topicEndpoint\","
                         + "\"deathTime\":4,\"deathCount\":3,\"deadLetterGroupId\":\"0123456789ab"
                         + "\",\"pendingAction\":\"\",\"twinMsgId\":0}");
     }
