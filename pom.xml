@@ -64,6 +64,7 @@
     <version.protonj2>1.5.0</version.protonj2>
     <!-- The bundled codec and the client of the tests. WildFly keeps its own Artemis -->
     <version.artemis>2.57.0</version.artemis>
+    <version.jboss.dmr>1.7.0.Final</version.jboss.dmr>
     <version.jandex>3.6.1</version.jandex>
     <version.picocli>4.7.7</version.picocli>
     <version.slf4j>2.0.20</version.slf4j>
@@ -379,6 +380,11 @@
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
         <version>${version.slf4j}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jboss</groupId>
+        <artifactId>jboss-dmr</artifactId>
+        <version>${version.jboss.dmr}</version>
       </dependency>
       <dependency>
         <groupId>org.eclipse.parsson</groupId>

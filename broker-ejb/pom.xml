@@ -55,6 +55,11 @@
       <artifactId>wildfly-clustering-jgroups-api</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>org.jboss</groupId>
+      <artifactId>jboss-dmr</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- The pool of a plain JVM; in a server its datasource is used -->
     <dependency>
       <groupId>com.zaxxer</groupId>

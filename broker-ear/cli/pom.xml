@@ -34,6 +34,11 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <groupId>org.jboss</groupId>
+      <artifactId>jboss-dmr</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
       <version>${version.picocli}</version>
@@ -109,6 +114,8 @@
                 </macrodef>
                 <library group="io.reprise.broker" name="broker-model"/>
                 <library group="io.smallrye" name="jandex"/>
+                <library group="org.jboss" name="jboss-dmr"/>
+                <library group="org.jboss.logging" name="jboss-logging"/>
                 <library group="info.picocli" name="picocli"/>
                 <library group="org.eclipse.parsson" name="parsson"/>
                 <library group="jakarta.json" name="jakarta.json-api"/>

@@ -2,6 +2,12 @@
 <jboss-deployment-structure xmlns="urn:jboss:deployment-structure:1.3">
   <!-- The adapter finds the engine only through the interfaces in lib/, and needs no access to the EJB jar. -->
   <ear-subdeployments-isolated>true</ear-subdeployments-isolated>
+  <deployment>
+    <dependencies>
+      <!-- Resolves the expressions in a definitions file (DefinitionExpressions). -->
+      <module name="org.jboss.dmr"/>
+    </dependencies>
+  </deployment>
   <sub-deployment name="broker-ejb.jar">
     <!-- The engine must not depend on the default connection factory, which in replace mode is bound after it starts. -->
     <exclude-subsystems>

@@ -93,7 +93,17 @@ class ArchitectureTest {
                     "javax.transaction.xa..",
                     "org.jspecify..",
                     "jakarta.persistence..",
+                    "org.jboss.dmr..",
                     "io.reprise.broker.model..");
+
+    /** An application that uses only the model does not have that library. */
+    @ArchTest
+    static final ArchRule onlyDefinitionExpressionsUsesWildFlysResolver = noClasses()
+            .that()
+            .doNotHaveSimpleName("DefinitionExpressions")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.jboss.dmr..");
 
     @ArchTest
     static final ArchTests sharedRules = ArchTests.in(SharedRules.class);

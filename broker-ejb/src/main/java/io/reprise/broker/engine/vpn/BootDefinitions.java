@@ -2,6 +2,7 @@ package io.reprise.broker.engine.vpn;
 
 import io.reprise.broker.model.definition.BrokerDefinitions;
 import io.reprise.broker.model.definition.DataLoss;
+import io.reprise.broker.model.definition.DefinitionExpressions;
 import io.reprise.broker.model.definition.DefinitionProblem;
 import io.reprise.broker.model.definition.Definitions;
 import io.reprise.broker.model.definition.DefinitionsDocument;
@@ -116,7 +117,7 @@ final class BootDefinitions implements Runnable {
                 throw BrokerException.refused(
                         ErrorCode.PARSE_ERROR, file.toString(), "more bytes", "at most " + Definitions.MAX_BYTES);
             }
-            return DefinitionsReader.read(bytes, file.toString());
+            return DefinitionsReader.read(DefinitionExpressions.resolve(bytes, file.toString()), file.toString());
         } catch (IOException unreadable) {
             throw new BrokerException(ErrorCode.PARSE_ERROR, "it can't be read: " + unreadable, unreadable);
         }

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** An application that starts with the server creates its queue while the definitions file is imported. */
 class BootDefinitionsRaceTest {
     private static final String JSON = """
-            {"definitionsVersion": 1, "msgVpns": [{"msgVpnName": "default", "queues": [{"queueName": "berths"}]}]}""";
+            {"definitionsVersion": 1, "msgVpns": [{"msgVpnName": "default", "queues": [{"queueName": "berths", "maxRedelivery": "${env.REPRISE_UNSET:4}"}]}]}""";
 
     /** The import looks its VPN up before each step, so each run puts the application's change at another step. */
     @ParameterizedTest

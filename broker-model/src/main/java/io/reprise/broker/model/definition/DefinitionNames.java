@@ -5,6 +5,7 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 /** The attribute names in a definitions document. They match those of the management API. */
 public final class DefinitionNames {
     static final String VERSION = "definitionsVersion";
+    static final String EXPRESSIONS = "expressions";
     public static final String VPNS = "msgVpns";
 
     static final String VPN_NAME = "msgVpnName";

@@ -70,6 +70,13 @@ public final class DefinitionsReader {
                     DefinitionNames.VERSION + " = " + version + "; allowed: " + Definitions.FIRST_VERSION + " or "
                             + Definitions.VERSION + ErrorText.quotesHint(version, VERSIONS::contains));
         }
+        Object expressions = root.take(DefinitionNames.EXPRESSIONS);
+        if (expressions != null && !expressions.equals(false)) {
+            root.addProblem(
+                    ErrorCode.INVALID_PARAMETER,
+                    DefinitionNames.EXPRESSIONS + " = " + ErrorText.value(DefinitionNames.EXPRESSIONS, expressions)
+                            + "; allowed: false, or true in a file that the reprise command or the start-up reads");
+        }
         List<VpnDefinition> vpns = new ArrayList<>();
         for (DefinitionEntry entry : root.takeList(DefinitionNames.VPNS)) {
             String name = entry.takeName(DefinitionNames.VPN_NAME, anyText -> {});

@@ -26,9 +26,12 @@ public final class DefinitionsWriter {
     public static Map<String, Object> toMap(Definitions definitions) {
         Map<String, Object> document = new LinkedHashMap<>();
         document.put(DefinitionNames.VERSION, Definitions.VERSION);
-        document.put(
-                DefinitionNames.VPNS,
-                definitions.vpns().stream().map(DefinitionsWriter::vpn).toList());
+        List<Map<String, Object>> vpns =
+                definitions.vpns().stream().map(DefinitionsWriter::vpn).toList();
+        if (vpns.toString().contains(DefinitionExpressions.START)) {
+            document.put(DefinitionNames.EXPRESSIONS, false);
+        }
+        document.put(DefinitionNames.VPNS, vpns);
         return document;
     }
 

@@ -137,6 +137,11 @@ public final class StrictJson {
         return TypedJson.JSON.createArrayBuilder(values).build().toString();
     }
 
+    /** Writes plain Java values, like those of {@link #toMap}, as a JSON object. */
+    public static String writeObject(Map<String, ? extends @Nullable Object> values) {
+        return TypedJson.JSON.createObjectBuilder(values).build().toString();
+    }
+
     public static BrokerException unreadable(String source, @Nullable String reason) {
         return BrokerException.refused(
                 ErrorCode.PARSE_ERROR, source, String.valueOf(reason), "one JSON object in UTF-8");

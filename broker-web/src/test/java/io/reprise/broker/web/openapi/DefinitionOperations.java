@@ -84,6 +84,9 @@ final class DefinitionOperations {
                                 "The format version: 2, or 1 for a document of a release 1.x.",
                                 1,
                                 2)
+                        .flag(
+                                "expressions",
+                                "False in an export whose text contains ${, so that the command keeps that text. An import over HTTP refuses true.")
                         .list("msgVpns", "MsgVpnDefinition", "The VPNs, sorted by name.")
                         .schema());
         schemas.put(

@@ -7,6 +7,7 @@ import io.reprise.broker.engine.store.Database;
 import io.reprise.broker.engine.store.DatabaseOptions;
 import io.reprise.broker.engine.vpn.EngineBroker;
 import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.definition.DefinitionExpressions;
 import io.reprise.broker.model.definition.DefinitionProblem;
 import io.reprise.broker.model.definition.DefinitionsDocument;
 import io.reprise.broker.model.definition.DefinitionsReader;
@@ -151,7 +152,7 @@ public final class EmbeddedBroker implements AutoCloseable {
 
     private static DefinitionsDocument readDefinitions(String file) {
         try {
-            return DefinitionsReader.read(Files.readAllBytes(Path.of(file)), file);
+            return DefinitionsReader.read(DefinitionExpressions.resolve(Files.readAllBytes(Path.of(file)), file), file);
         } catch (IOException e) {
             throw new BrokerException(ErrorCode.PARSE_ERROR, "Cannot read " + file + ": " + e, e);
         }

@@ -7,6 +7,8 @@ import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.cli.terminal.Table;
 import io.reprise.broker.cli.terminal.Terminal;
+import io.reprise.broker.model.definition.DefinitionExpressions;
+import io.reprise.broker.model.error.BrokerException;
 import jakarta.json.JsonObject;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -66,8 +68,7 @@ public record DefinitionCommands(Session session) {
                             names = "--detailed-exitcode",
                             description = "Exit with 8 if applying the file would change anything.")
                     boolean detailedExitCode) {
-        JsonObject plan =
-                send(options.query() + "&dryRun=true", session.terminal().read(options.file), "");
+        JsonObject plan = send(options.query() + "&dryRun=true", read(options.file), "");
         print(plan);
         requireNoProblems(plan);
         if (detailedExitCode
@@ -79,7 +80,7 @@ public record DefinitionCommands(Session session) {
 
     @Command(description = "Apply a file. Changing or deleting an existing object needs confirmation.")
     void apply(@Mixin Import options) {
-        byte[] document = session.terminal().read(options.file);
+        byte[] document = read(options.file);
         Response current = session.http().send("GET", path(), Map.of(), null);
         if (current.status() != 200 && current.failure().exitCode() != ExitCode.NOT_FOUND) {
             throw current.failure();
@@ -106,6 +107,15 @@ public record DefinitionCommands(Session session) {
 
     private List<JsonObject> currentLosses(Import options, byte[] document) {
         return Losses.rows(Fields.child(put(options.query() + "&dryRun=true", document, ""), "data"));
+    }
+
+    private byte[] read(Path file) {
+        try {
+            return DefinitionExpressions.resolve(
+                    session.terminal().read(file), file.toString().equals("-") ? "standard input" : file.toString());
+        } catch (BrokerException invalid) {
+            throw ExitCode.FAILED.failure(String.valueOf(invalid.getMessage()));
+        }
     }
 
     private JsonObject send(String query, byte[] document, String etag) {

@@ -60,6 +60,17 @@ class DefinitionFilesTest {
         assertThat(broker.requests()).last().asString().contains("\"replayLogName\":\"all\"");
     }
 
+    @Test
+    void resolvesExpressionsBeforeItSendsTheFile() throws IOException {
+        broker.answerSemp("config/definitions", "{'applied':false}");
+
+        broker.run(0, "definitions plan " + file(",'maxMsgSpoolUsage':'${env.REPRISE_UNSET:500}'"));
+        assertThat(broker.run(1, "definitions apply " + file(",'maxMsgSpoolUsage':'${env.REPRISE_UNSET}'")))
+                .contains("shop.json", "REPRISE_UNSET");
+
+        assertThat(broker.requests()).singleElement().asString().contains("\"maxMsgSpoolUsage\":500");
+    }
+
     private Path file(String members) throws IOException {
         String text = "{'definitionsVersion':2,'msgVpns':[{'msgVpnName':'shop'" + members + "}]}";
         return Files.writeString(directory.resolve("shop.json"), text.replace('\'', '"'));

@@ -5,6 +5,7 @@ import io.reprise.broker.it.junit.driver.BrokerDriver;
 import io.reprise.broker.it.junit.driver.MessageFilter;
 import io.reprise.broker.it.junit.driver.ObservedMessage;
 import io.reprise.broker.it.junit.driver.Polling;
+import io.reprise.broker.model.definition.DefinitionExpressions;
 import io.reprise.broker.model.definition.DefinitionsReader;
 import io.reprise.broker.model.definition.ImportOptions;
 import io.reprise.broker.model.definition.OnConflict;
@@ -117,7 +118,10 @@ public final class EngineDriver implements BrokerDriver {
 
     @Override
     public void loadDefinitions(String fileName, byte[] content) {
-        cleanStart.apply(DefinitionsReader.read(content, fileName), ImportOptions.of(OnConflict.REPLACE), fileName);
+        cleanStart.apply(
+                DefinitionsReader.read(DefinitionExpressions.resolve(content, fileName), fileName),
+                ImportOptions.of(OnConflict.REPLACE),
+                fileName);
     }
 
     @Override
