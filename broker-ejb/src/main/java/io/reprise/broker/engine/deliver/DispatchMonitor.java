@@ -34,7 +34,7 @@ final class DispatchMonitor {
     private final DispatchCounters counters = new DispatchCounters();
     private final RemovalRequests removalRequests = new RemovalRequests();
     private final FailureStreak streak = new FailureStreak();
-    private final PauseGate pauseGate = new PauseGate(this);
+    private final RestorePointGate restorePointGate = new RestorePointGate(this);
     private final FailurePauses pauses = new FailurePauses();
     private final TakeRules rules = new TakeRules(this);
     private final BeanOutages outages;
@@ -55,8 +55,8 @@ final class DispatchMonitor {
         assignConsumers();
     }
 
-    PauseGate pauseGate() {
-        return pauseGate;
+    RestorePointGate restorePointGate() {
+        return restorePointGate;
     }
 
     RedoOrder redo() {

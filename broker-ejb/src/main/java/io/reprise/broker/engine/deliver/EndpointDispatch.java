@@ -108,8 +108,8 @@ public final class EndpointDispatch {
         return monitor.flows().compete(config().settings());
     }
 
-    public PauseGate pauseGate() {
-        return monitor.pauseGate();
+    public RestorePointGate restorePointGate() {
+        return monitor.restorePointGate();
     }
 
     public RecentFailures failures() {

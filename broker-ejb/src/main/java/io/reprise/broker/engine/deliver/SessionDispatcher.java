@@ -322,7 +322,7 @@ final class SessionDispatcher {
 
     /**
      * Records that a delivery is being passed to the application. From here on it counts as an attempt. Returns false
-     * if its message was removed meanwhile, the session has ended or delivery is paused.
+     * if its message was removed meanwhile, the session has ended or the ownership of the VPN is unconfirmed.
      */
     boolean present(EngineDelivery delivery) {
         return handOut(delivery, delivery::recordPresented);

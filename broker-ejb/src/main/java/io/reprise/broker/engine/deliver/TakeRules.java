@@ -12,8 +12,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a session may take a message now. Each reason to wait is a {@link WaitReason}, and belongs to the method for its scope:
- * the endpoint, the flow or the session. The change that ends a reason must wake the sessions, with {@link
+ * Decides whether a session may take a message now. A reason that an operator should see is a {@link WaitReason}, and belongs to the
+ * method for its scope: the endpoint, the flow or the session. Loading a backlog and yielding a turn are brief, and have none. The change
+ * that ends a reason must wake the sessions, with {@link
  * DispatchMonitor#changeAndWakeAll}. Requires the {@link DispatchMonitor}.
  */
 record TakeRules(DispatchMonitor monitor) {
@@ -67,7 +68,7 @@ record TakeRules(DispatchMonitor monitor) {
         if (monitor.redo().isStopped()) {
             return WaitReason.RECOVERY;
         }
-        if (monitor.pauseGate().isClosed()) {
+        if (monitor.restorePointGate().isClosed()) {
             return WaitReason.RESTORE_POINT;
         }
         return monitor.context().mayPresent().getAsBoolean() ? null : WaitReason.OWNERSHIP_UNCONFIRMED;

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>A failing message steps aside, unless order forbids that.
- *   <li>The bean pauses after failures in a row, or when an outage leaves no other message to try. Any success resumes it.
+ *   <li>The bean pauses after failures in a row, or when an outage leaves no other message to try. A success resumes it; only that of a probe if it awaits an operator.
  *   <li>An outage never counts. After a pause, another failure counts only if a success {@linkplain FailedMessages blames} the message.
  * </ol>
  */

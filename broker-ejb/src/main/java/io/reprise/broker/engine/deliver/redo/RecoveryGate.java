@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what the endpoints of one recovery may deliver: only the copies of its replays, and in a serial recovery one original
- * transaction at a time or one batch of them [LOG.md L45, L51]. It takes no lock, so each endpoint can ask under its own monitor.
+ * transaction at a time or one batch of them [LOG.md L45, L51]. It decides without a lock, so each endpoint can ask under its own monitor.
  */
 public final class RecoveryGate {
 

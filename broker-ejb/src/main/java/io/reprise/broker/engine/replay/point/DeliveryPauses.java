@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.replay.point;
 
 import io.reprise.broker.engine.commit.VpnCore;
-import io.reprise.broker.engine.deliver.PauseGate;
+import io.reprise.broker.engine.deliver.RestorePointGate;
 import io.reprise.broker.engine.feature.NodeCommits;
 import io.reprise.broker.engine.log.CommitRange;
 import io.reprise.broker.engine.replay.feed.AckReader;
@@ -41,7 +41,7 @@ public final class DeliveryPauses {
     private record Pause(
             String id,
             EndpointNames names,
-            List<PauseGate> gates,
+            List<RestorePointGate> gates,
             Instant end,
             AwaitedCommits commits,
             AtomicReference<@Nullable PointPosition> drainedAt) {}
@@ -62,8 +62,8 @@ public final class DeliveryPauses {
                     "1–" + DeliveryPause.MAX_LIMIT.toSeconds() + " s");
         }
         core.requireDatabase();
-        List<PauseGate> gates = ChosenEndpoints.resolve(core, names).stream()
-                .map(endpoint -> core.dispatchOf(endpoint).pauseGate())
+        List<RestorePointGate> gates = ChosenEndpoints.resolve(core, names).stream()
+                .map(endpoint -> core.dispatchOf(endpoint).restorePointGate())
                 .toList();
         String id = UUID.randomUUID().toString();
         AwaitedCommits awaited = new AwaitedCommits(core, commits, endpointIds(gates));
@@ -86,7 +86,7 @@ public final class DeliveryPauses {
                     "the VPN has " + MAX_PAUSES + " pauses",
                     "a new one after another has ended");
         }
-        pause.gates().forEach(PauseGate::close);
+        pause.gates().forEach(RestorePointGate::close);
         pauses.put(pause.id(), pause);
     }
 
@@ -141,8 +141,8 @@ public final class DeliveryPauses {
         return position;
     }
 
-    private static Set<Long> endpointIds(List<PauseGate> gates) {
-        return gates.stream().map(PauseGate::endpointId).collect(Collectors.toSet());
+    private static Set<Long> endpointIds(List<RestorePointGate> gates) {
+        return gates.stream().map(RestorePointGate::endpointId).collect(Collectors.toSet());
     }
 
     private static BrokerException notExact(String id, String cause) {
@@ -169,7 +169,7 @@ public final class DeliveryPauses {
     private boolean remove(String id) {
         Pause pause = pauses.remove(id);
         if (pause != null) {
-            pause.gates().forEach(PauseGate::open);
+            pause.gates().forEach(RestorePointGate::open);
         }
         return pause != null;
     }

@@ -147,7 +147,7 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
     /** Returns an empty text once all deliveries and their commits have ended. */
     String describeOpenWork(AwaitedCommits commits) {
         long open = core.callOnCommitter(state -> endpoints().stream()
-                .mapToLong(endpoint -> endpoint.pauseGate().openDeliveries(core.dispatch(), state))
+                .mapToLong(endpoint -> endpoint.restorePointGate().openDeliveries(core.dispatch(), state))
                 .sum());
         return open == 0 ? AwaitedCommits.summarize(commits.check(true)) : "Deliveries still open: " + open + ".";
     }
@@ -164,7 +164,7 @@ record RecoveryCheck(VpnCore core, StoredRecovery recovery) {
     private Optional<String> pause() {
         return endpoints().stream()
                 .filter(endpoint -> endpoint.storedSummary().replayedMessages() > 0
-                        && endpoint.pauseGate().isClosed())
+                        && endpoint.restorePointGate().isClosed())
                 .findFirst()
                 .map(endpoint -> "Waiting for the end of a backup's pause of "
                         + endpoint.config().label() + ".")

@@ -4,12 +4,12 @@ import io.reprise.broker.engine.state.VpnState;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Keeps an endpoint's sessions from taking messages, and counts what they still have to finish [LOG.md L39]. Thread-safe. */
-public final class PauseGate {
+/** Keeps an endpoint's sessions from taking messages while a restore point is taken, and counts what they still have to finish [LOG.md L39]. Thread-safe. */
+public final class RestorePointGate {
     private final DispatchMonitor monitor;
     private volatile int pauses;
 
-    PauseGate(DispatchMonitor monitor) {
+    RestorePointGate(DispatchMonitor monitor) {
         this.monitor = monitor;
     }
 
