@@ -184,7 +184,10 @@ function LoggedMessages({ path }) {
         numberColumn("Size", "size", bytes),
         timeColumn("Received", "spooledTime"),
       ],
-      empty: placeholder("tray", Object.values(rangeQuery()).some(Boolean) ? "No messages in this range" : "The replay log is empty"),
+      empty: placeholder(
+        "tray",
+        Object.values(rangeQuery()).some(Boolean) ? "No messages in this range" : "The replay log is empty",
+      ),
     }),
     openMessage(
       path,

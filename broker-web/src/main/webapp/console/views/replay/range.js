@@ -22,7 +22,13 @@ export function LogRange() {
     setQuery({ topic: values.topic || undefined, receivedFrom: seconds(values.from), receivedTo: seconds(values.to) });
   /** @type {(label: string, name: string, value?: string) => Children} */
   const timeField = (label, name, value) =>
-    h(Field, { label, name, type: "datetime-local", step: 1, defaultValue: Number(value) ? localInput(Number(value)) : "" });
+    h(Field, {
+      label,
+      name,
+      type: "datetime-local",
+      step: 1,
+      defaultValue: Number(value) ? localInput(Number(value)) : "",
+    });
   return h(
     Form,
     { key: `${receivedFrom} ${receivedTo} ${topic}`, submit: "Show range", onSubmit },

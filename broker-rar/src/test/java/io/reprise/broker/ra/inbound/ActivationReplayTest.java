@@ -100,6 +100,17 @@ class ActivationReplayTest {
     }
 
     @Test
+    void aBeanCanAcceptAGap() throws Exception {
+        spec.setReplayFrom("-PT20M");
+        spec.setReplayAcceptGap("true");
+        vpn.createQueue("q");
+
+        activate();
+
+        assertThat(replays().acceptedRequest("audit")).isEqualTo(ReplayRequest.from(new ReplayStart.FromTime(now.minus(Duration.ofMinutes(20)), true)));
+    }
+
+    @Test
     void redeploymentDoesNotRepeatTheReplay() throws Exception {
         vpn.createQueue("q");
         activate();

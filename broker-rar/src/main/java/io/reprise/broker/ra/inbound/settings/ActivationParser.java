@@ -238,8 +238,12 @@ public final class ActivationParser {
         if (from.isEmpty() && id.isPresent()) {
             rawProperties.addConflict(REPLAY_ID, REPLAY_FROM, "no replay is requested");
         }
+        if (from.isEmpty() && rawProperties.text(REPLAY_ACCEPT_GAP).isPresent()) {
+            rawProperties.addConflict(REPLAY_ACCEPT_GAP, REPLAY_FROM, "no replay is requested");
+        }
+        boolean acceptGap = rawProperties.flag(REPLAY_ACCEPT_GAP);
         return from.flatMap(
-                text -> location.flatMap(found -> id.map(name -> new ReplayOptions(text, found, name, false))));
+                text -> location.flatMap(found -> id.map(name -> new ReplayOptions(text, found, name, acceptGap))));
     }
 
     private static ReplayLocation location(String text) {

@@ -209,6 +209,10 @@ public enum ActivationProperty {
             described(ReplayOptions.ID_ALLOWED),
             "Identifies the replay; required with `replayFrom`. Each id starts one replay, however often "
                     + "the bean is deployed."),
+    REPLAY_ACCEPT_GAP(
+            ReplayOptions.ACCEPT_GAP,
+            flag().byDefault(false),
+            "Starts the replay even if the log [lacks a part of its range](../replay.md#a-range-is-whole-or-refused)."),
 
     TOPIC_DELIVERY(
             LiveSubscriptionSpec.TOPIC_DELIVERY,
