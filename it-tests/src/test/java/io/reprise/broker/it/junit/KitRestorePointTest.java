@@ -35,7 +35,7 @@ class KitRestorePointTest extends KitFixture {
         CountDownLatch restored = new CountDownLatch(1);
 
         CompletableFuture<Void> recovery = CompletableFuture.runAsync(
-                () -> broker.recoverDroppingSends("backup", List.of("orders"), restored::countDown));
+                () -> broker.recoverKeepingSends("backup", List.of("orders"), restored::countDown));
 
         Awaitility.await()
                 .pollInSameThread()

@@ -191,10 +191,10 @@ public final class TestBroker {
 
     /**
      * Recovers as {@code reprise recover} does: stops delivery from the queues, runs the restore, and waits until their consumers have redone
-     * the work since a restore point, in its original order.
+     * the work since a restore point, in its original order and without the sends.
      */
     public void recover(String point, List<String> queues, Runnable restore) {
-        recover(point, queues, restore, false);
+        recover(point, queues, restore, true);
     }
 
     private void recover(String point, List<String> queues, Runnable restore, boolean dropSends) {
@@ -204,9 +204,9 @@ public final class TestBroker {
         driver.finishRecovery(id, dropSends, 1, timeout);
     }
 
-    /** As {@link #recover(String, List, Runnable)}, and drops what the consumers send in the redone transactions. */
-    public void recoverDroppingSends(String point, List<String> queues, Runnable restore) {
-        recover(point, queues, restore, true);
+    /** As {@link #recover(String, List, Runnable)}, but delivers what the consumers send in the redone transactions. */
+    public void recoverKeepingSends(String point, List<String> queues, Runnable restore) {
+        recover(point, queues, restore, false);
     }
 
     /** Replays what a queue has acknowledged since a restore point. Its waiting messages stay. */
