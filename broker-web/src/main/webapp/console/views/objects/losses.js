@@ -1,7 +1,7 @@
 import { h } from "preact";
 import { ApiError, requestJson } from "../../api/http.js";
 import { QUEUES, REPLAY_LOGS, TOPIC_ENDPOINTS, VPNS } from "../../api/kinds.js";
-import { read } from "../../api/semp.js";
+import { inVpn, list, read } from "../../api/semp.js";
 import { route } from "../../state/route.js";
 import { Field } from "../../ui/controls.js";
 import { plural } from "../../ui/format.js";
@@ -72,6 +72,9 @@ export async function planChange(kind, change, isNew) {
  */
 const lossesOfDeletion = async (kind, path) => {
   if (kind === VPNS) return read(`${path}/deletionPlan`).then((plan) => plan.losses, uncounted);
+  if (kind === REPLAY_LOGS) {
+    return Promise.all([read(path).then(storedMessages), brokenPoints()]).then((all) => all.flat(), uncounted);
+  }
   return STORING_KINDS.includes(kind) ? read(path).then(storedMessages, uncounted) : [];
 };
 
@@ -93,6 +96,14 @@ export async function confirmDeletionOf(kind, path, { body, run, ...question }) 
     confirmChange({ ...question, body: [body, lossNotices(describeLosses(shown))], danger: true, run: runUnlessGrown });
   }
   ask({ losses: await count(), growing: [] });
+}
+
+/** Without its log, no restore point of the VPN can be recovered from. */
+async function brokenPoints() {
+  const { rows, count = 0 } = await list(inVpn("restorePoints"), { where: "covered==true", count: 100 });
+  const names = rows.map((row) => `'${row.restorePointName}'`).join(", ") + (count > rows.length ? " and more" : "");
+  const description = `This breaks restore ${count === 1 ? "point" : "points"} ${names}.`;
+  return count > 0 ? [{ cause: "points", count, description }] : [];
 }
 
 /** @param {Row} object an endpoint, or a replay log, which has no total */

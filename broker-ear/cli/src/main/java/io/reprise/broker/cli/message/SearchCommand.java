@@ -1,5 +1,6 @@
 package io.reprise.broker.cli.message;
 
+import io.reprise.broker.cli.argument.LogPosition;
 import io.reprise.broker.cli.connection.BrokerHttp;
 import io.reprise.broker.cli.connection.Semp;
 import io.reprise.broker.cli.connection.Session;
@@ -41,6 +42,15 @@ public final class SearchCommand implements Runnable {
             description = "A message selector, such as \"customer = 42\".")
     private @Nullable String selector;
 
+    @Option(names = "--from", paramLabel = "TIME", description = "With --log: received since an age (1h) or a time (09:00).")
+    private @Nullable LogPosition from;
+
+    @Option(names = "--to", paramLabel = "TIME", description = "With --log: received until then.")
+    private @Nullable LogPosition to;
+
+    @Option(names = "--topic", paramLabel = "FILTER", description = "With --log: only matching topics.")
+    private @Nullable String topic;
+
     @Mixin
     private final SearchPages pages = new SearchPages();
 
@@ -55,9 +65,12 @@ public final class SearchCommand implements Runnable {
         if (log == (queue != null || dead)) {
             throw ExitCode.USAGE.failure("Give either a queue, --dead or --log.");
         }
-        if ((correlationId == null && messageId == null && selector == null)
+        if (!log && !range().isEmpty()) {
+            throw ExitCode.USAGE.failure("--from, --to and --topic need --log.");
+        }
+        if ((range().isEmpty() && correlationId == null && messageId == null && selector == null)
                 || (selector != null && selector.isBlank())) {
-            throw ExitCode.USAGE.failure("Say what to find, with --correlation-id, --message-id or --selector.");
+            throw ExitCode.USAGE.failure("Say what to find, with --correlation-id, --message-id or --selector" + (log ? ", or with --from, --to or --topic." : "."));
         }
         DeadLetterSource source = dead ? DeadLetterSource.of(session.semp(), queue, false, null) : null;
         String where = where(source == null ? null : source.where());
@@ -69,7 +82,7 @@ public final class SearchCommand implements Runnable {
 
     private String collection(@Nullable DeadLetterSource source) {
         if (log) {
-            return LogCommands.path(LogCommands.require(session)) + "/msgs?order=desc";
+            return LogCommands.path(LogCommands.require(session)) + "/msgs?order=desc" + range();
         }
         return (source == null
                         ? Semp.queue(Objects.requireNonNull(queue))
@@ -89,6 +102,12 @@ public final class SearchCommand implements Runnable {
             comparisons.add(origin);
         }
         return String.join(",", comparisons);
+    }
+
+    private String range() {
+        return (from == null ? "" : "&receivedFrom=" + BrokerHttp.encode(from.value().toString()))
+                + (to == null ? "" : "&receivedTo=" + BrokerHttp.encode(to.value().toString()))
+                + (topic == null ? "" : "&topic=" + BrokerHttp.encode(topic));
     }
 
     private Table table() {
