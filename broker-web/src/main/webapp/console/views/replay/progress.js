@@ -65,6 +65,7 @@ export function ReplayProgress({ kind, endpoint }) {
       counts.filter(Boolean).join(" · "),
       hint(`Started ${time(endpoint.lastReplayStartTime)}`),
     ),
+    endpoint.replayState === "failed" && endpoint.lastReplayFailureDetail && hint(endpoint.lastReplayFailureDetail),
   );
 }
 

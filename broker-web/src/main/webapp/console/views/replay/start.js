@@ -198,7 +198,11 @@ async function preview({ collection, name }, request) {
       ...(counts.replacedMsgCount > 0 && { "Removed with the earlier replay": number(counts.replacedMsgCount) }),
     }),
     notice(
-      lost > 0 || counts.replacesReplay || counts.hasGap || counts.brokenRestorePointNames?.length > 0
+      lost > 0 ||
+        counts.replacesReplay ||
+        counts.hasGap ||
+        counts.rejection ||
+        counts.brokenRestorePointNames?.length > 0
         ? "bad"
         : "neutral",
       counts.summary,

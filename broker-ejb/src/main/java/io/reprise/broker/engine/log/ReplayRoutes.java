@@ -9,8 +9,17 @@ import java.util.List;
  *
  * @param selector the endpoint's message selector; empty for all
  * @param diverts those that can lead a message to the endpoint or away from it
+ * @param addressSinceMillis the spooled time from which the queue's own address leads to it; 0 for all times
  */
-public record ReplayRoutes(String selector, List<Route> diverts) {
+public record ReplayRoutes(String selector, List<Route> diverts, long addressSinceMillis) {
+    public ReplayRoutes(String selector, List<Route> diverts) {
+        this(selector, diverts, 0);
+    }
+
+    /** Returns these routes without the messages that were sent to an earlier queue of the same name. */
+    public ReplayRoutes toQueueCreatedAt(long millis) {
+        return new ReplayRoutes(selector, diverts, millis);
+    }
 
     /**
      * An enabled divert between two topics.
@@ -35,10 +44,16 @@ public record ReplayRoutes(String selector, List<Route> diverts) {
             out.writeString(divert.source()).writeString(divert.target()).writeString(divert.selector());
             out.writeByte(divert.exclusive() ? 1 : 0).writeVarLong(divert.sinceMillis());
         }
+        if (addressSinceMillis != 0) {
+            out.writeVarLong(addressSinceMillis);
+        }
     }
 
-    static ReplayRoutes read(WireReader in) {
-        return new ReplayRoutes(in.readString(), EntryCodec.readList(in, ReplayRoutes::readRoute));
+    static ReplayRoutes read(WireReader in, boolean hasDatedAddress) {
+        return new ReplayRoutes(
+                in.readString(),
+                EntryCodec.readList(in, ReplayRoutes::readRoute),
+                hasDatedAddress ? in.readVarLong() : 0);
     }
 
     private static Route readRoute(WireReader in) {

@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.log;
 
-import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import java.util.List;
@@ -37,6 +36,7 @@ public record ReplayScope(
     private static final int REDOES = 1 << 4;
     private static final int MOVABLE_START = 1 << 5;
     private static final int MERGES = 1 << 6;
+    private static final int DATED_ADDRESS = 1 << 7;
 
     public ReplayScope(String selector, boolean keepsBacklog) {
         this(selector, keepsBacklog, null, null, null, null, false, Long.MAX_VALUE);
@@ -105,6 +105,7 @@ public record ReplayScope(
     public void write(WireWriter out) {
         int flags = (keepsBacklog ? KEEPS_BACKLOG : 0)
                 | (routes == null ? 0 : HAS_ROUTES)
+                | (routes == null || routes.addressSinceMillis() == 0 ? 0 : DATED_ADDRESS)
                 | (consumed == null ? 0 : BY_CONSUMPTION)
                 | (rollForward == null ? 0 : ROLLS_FORWARD)
                 | (redo == null ? 0 : REDOES)
@@ -132,18 +133,14 @@ public record ReplayScope(
         }
     }
 
-    /** Reads the output of {@link #write}, or throws a {@link MalformedWireException}. */
+    /** Reads the output of {@link #write}, or throws a {@code MalformedWireException}. */
     public static ReplayScope read(WireReader in) {
         String selector = in.readString();
         int flags = in.readByte();
-        if ((flags & ~(KEEPS_BACKLOG | HAS_ROUTES | BY_CONSUMPTION | ROLLS_FORWARD | REDOES | MOVABLE_START | MERGES))
-                != 0) {
-            throw new MalformedWireException("flags " + flags + " of a replay are unknown");
-        }
         return new ReplayScope(
                 selector,
                 (flags & KEEPS_BACKLOG) != 0,
-                (flags & HAS_ROUTES) == 0 ? null : ReplayRoutes.read(in),
+                (flags & HAS_ROUTES) == 0 ? null : ReplayRoutes.read(in, (flags & DATED_ADDRESS) != 0),
                 (flags & BY_CONSUMPTION) == 0 ? null : new CommitRange(in.readVarLong(), in.readVarLong()),
                 (flags & ROLLS_FORWARD) == 0 ? null : RollForward.read(in),
                 (flags & REDOES) == 0 ? null : Redo.read(in),

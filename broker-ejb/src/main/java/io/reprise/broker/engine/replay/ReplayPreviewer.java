@@ -7,6 +7,7 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.log.ReplayScope;
 import io.reprise.broker.engine.replay.feed.LogReader;
+import io.reprise.broker.engine.replay.feed.OversizedMessage;
 import io.reprise.broker.engine.replay.feed.ReplayBatch;
 import io.reprise.broker.engine.replay.feed.ReplayDecider;
 import io.reprise.broker.engine.replay.feed.ReplayLocator;
@@ -88,6 +89,7 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
             }
         });
         Roaring64Bitmap matching = new Roaring64Bitmap();
+        String rejection = "";
         long logged = 0;
         long retriedCopies = 0;
         long from = plan.fromMsgId();
@@ -102,6 +104,7 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
                         !backlog.mergedRoots().contains(slot.msgId()) && selection.selects(slot, waiting, retried > 0);
                 logged += own + (selected ? retried : 0);
                 if (selected) {
+                    rejection = rejection.isEmpty() ? OversizedMessage.describe(slot, endpoint.settings()) : rejection;
                     matching.addLong(slot.msgId());
                     retriedCopies += retried;
                 }
@@ -135,7 +138,8 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
                 "",
                 brokenPoints(endpoint, plan, matching),
                 countReplaced(endpoint),
-                removed.lastNotCopiedMsgId);
+                removed.lastNotCopiedMsgId,
+                rejection);
     }
 
     /** Counts the running replay's copies. One whose original is set aside counts as part of the backlog instead, because the original returns. */
@@ -231,7 +235,8 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
                 consumed.lostWork(),
                 brokenPoints(endpoint, plan, matching),
                 countReplaced(endpoint),
-                0);
+                0,
+                "");
     }
 
     private Roaring64Bitmap select(ReplayPlan plan, ReplaySelection selection) {

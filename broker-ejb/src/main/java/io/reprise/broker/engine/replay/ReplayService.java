@@ -43,6 +43,7 @@ import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.replay.Recoveries;
+import io.reprise.broker.model.replay.ReplayFailure;
 import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
@@ -287,7 +288,10 @@ public class ReplayService extends Feature<Replay> implements ReplaySpi {
                 committed.unconsumed().discarded(),
                 committed.outcome().discardedWaitingMsgs(),
                 committed.hasCaughtUp(),
-                committed.outcome().unconsumedMsgs());
+                committed.outcome().unconsumedMsgs(),
+                replay.failure() == ReplayFailure.MESSAGE_REJECTED
+                        ? replayAccess.core().counters().lastReplayRejection(endpoint.id())
+                        : "");
     }
 
     /** Estimates the end from the average time per message so far. */

@@ -9,6 +9,7 @@ import io.reprise.broker.model.delivery.DeathReason;
 import io.reprise.broker.model.message.BodyKind;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.TypedValues;
+import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.topic.TopicName;
@@ -33,6 +34,18 @@ class StoredReplayFormat2Test {
                 new ReplayRoutes("kü = 1", List.of(new ReplayRoutes.Route("a", "b", "n > 2", true, TIME)));
 
         assertStoredAs("replay-routes-format-2.hex", start(ReplayScope.REPLACE.with(routes)));
+    }
+
+    @Test
+    void readsAndWritesTheCreationOfAClientsQueue() {
+        ReplayScope scope = ReplayScope.REPLACE.with(new ReplayRoutes("", List.of(), TIME));
+        byte[] stored = HexFormat.of().parseHex("00" + "82" + "0000" + "80d095ffbc31");
+        WireWriter out = new WireWriter(16);
+
+        scope.write(out);
+
+        assertThat(out.toByteArray()).isEqualTo(stored);
+        assertThat(ReplayScope.read(new WireReader(stored))).isEqualTo(scope);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.RetiredFormats;
+import io.reprise.broker.engine.log.ReplayScope;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.BindRequest;
@@ -97,6 +98,39 @@ class ReplayRoutesTest extends ReplayFixture {
 
         start(ALL);
         assertThat(drainReplay()).containsExactly("before", "after");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aClientsReplayLacksWhatWasSentToAnEarlierQueueOfThatName(boolean throughADivert) {
+        String address = throughADivert ? "source" : QUEUE + "q";
+        if (throughADivert) {
+            divert(address, QUEUE + "q", true);
+        }
+        broker.publish(address, "earlier").orThrow();
+        broker.publish("t/a", "public").orThrow();
+        broker.administration.deleteEndpoint(EndpointKind.QUEUE, "q");
+        broker.clock.advance(Duration.ofSeconds(1));
+        broker.createQueue("q", "t/>");
+        broker.publish(address, "own").orThrow();
+
+        startAsClient();
+        ReplayScope started = scope();
+        broker.checkpointWholeLog();
+        broker = broker.restarted();
+
+        assertThat(scope()).isEqualTo(started);
+        assertThat(drainReplay()).containsExactly("public", "own");
+        start(ALL);
+        assertThat(drainReplay()).containsExactly("earlier", "public", "own");
+    }
+
+    private ReplayScope scope() {
+        return broker.core()
+                .dispatchOf(broker.core().endpoint(EndpointKind.QUEUE, "q"))
+                .storedSummary()
+                .replay()
+                .scope();
     }
 
     @Test

@@ -457,10 +457,16 @@ class ReplayTest extends ReplayFixture {
         ConsumerSession session = broker.consume("q");
         take(session, 1);
         broker.change("q", EndpointAttributes.MAX_MSG_SIZE, 1_000L);
+        String found = broker.replay()
+                .preview(MANAGEMENT, EndpointKind.QUEUE, "q", ALL)
+                .rejection();
 
         start(ALL);
 
         await(ReplayState.FAILED);
+        assertThat(status().lastFailureDetail())
+                .contains("Message 2 has", "maxMsgSize is 1000")
+                .isEqualTo(found);
         assertThat(status().lastFailure()).isEqualTo(ReplayFailure.MESSAGE_REJECTED);
         assertThat(broker.drain(session)).containsExactly("x".repeat(2_000), "3");
     }

@@ -21,6 +21,7 @@ import java.util.List;
  * @param brokenRestorePoints the covered restore points that would no longer be covered after the replay; empty for a client
  * @param replacedMsgs the unconsumed messages of an unfinished replay, which would leave the endpoint because the new replay cancels that one
  * @param discardThroughMsgId for {@link ReplayBacklog#discardThrough}, which then discards no message that this preview has not counted
+ * @param rejection names the first message that is too large for the endpoint, at which the replay would fail; empty if there is none
  */
 public record ReplayPreview(
         ReplayRange range,
@@ -35,7 +36,8 @@ public record ReplayPreview(
         String lostWork,
         List<String> brokenRestorePoints,
         long replacedMsgs,
-        long discardThroughMsgId) {
+        long discardThroughMsgId,
+        String rejection) {
 
     /** Whether the start needs {@link ReplayStart#acceptGap} or {@link ConsumedPeriod#acceptGap}. */
     public boolean hasGap() {

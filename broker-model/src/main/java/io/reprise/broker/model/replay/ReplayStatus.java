@@ -28,6 +28,7 @@ package io.reprise.broker.model.replay;
  * @param discardedWaitingMsgs messages of the previous backlog that the last replay has deleted, as its {@link ReplayBacklog} asked
  * @param caughtUp whether the last replay has joined the live messages, and every message published before that has left the endpoint
  * @param unconsumedMsgs those of these messages, replayed or not, that were dead-lettered, deleted or moved instead of being consumed
+ * @param lastFailureDetail the message and the limit, if the last failure was {@link ReplayFailure#MESSAGE_REJECTED}; empty after a restart
  */
 public record ReplayStatus(
         ReplayState state,
@@ -53,4 +54,5 @@ public record ReplayStatus(
         long discardedMsgs,
         long discardedWaitingMsgs,
         boolean caughtUp,
-        long unconsumedMsgs) {}
+        long unconsumedMsgs,
+        String lastFailureDetail) {}

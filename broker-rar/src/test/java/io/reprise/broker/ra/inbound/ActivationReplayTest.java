@@ -107,7 +107,8 @@ class ActivationReplayTest {
 
         activate();
 
-        assertThat(replays().acceptedRequest("audit")).isEqualTo(ReplayRequest.from(new ReplayStart.FromTime(now.minus(Duration.ofMinutes(20)), true)));
+        assertThat(replays().acceptedRequest("audit"))
+                .isEqualTo(ReplayRequest.from(new ReplayStart.FromTime(now.minus(Duration.ofMinutes(20)), true)));
     }
 
     @Test

@@ -118,7 +118,8 @@ class MonitorAndActionTest {
                                 0,
                                 47,
                                 true,
-                                48));
+                                48,
+                                "why"));
 
         JsonObject queue = server.as("monitor")
                 .get("SEMP/v2/monitor/" + VPN + "/queues/q?select=replay*,lastReplay*")
@@ -131,7 +132,8 @@ class MonitorAndActionTest {
                 'lastReplayedMsgTxTime':40,'replayCursorMsgId':41,'replayRangeEndMsgId':42,'replayRemainingMsgCount':43,
                 'replayEstimatedEndTime':44,'replayHeldBackMsgCount':45,'replaySetAsideMsgCount':46,\
                 'replaySkippedMsgCount':0,'replayDeadLetteredMsgCount':0,'replayDiscardedMsgCount':0,\
-                'replayDiscardedWaitingMsgCount':47,'replayCaughtUp':true,'replayUnconsumedMsgCount':48}"""));
+                'replayDiscardedWaitingMsgCount':47,'replayCaughtUp':true,'replayUnconsumedMsgCount':48,\
+                'lastReplayFailureDetail':'why'}"""));
     }
 
     @Test

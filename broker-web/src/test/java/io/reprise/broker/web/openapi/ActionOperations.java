@@ -407,6 +407,9 @@ final class ActionOperations {
                 .text(
                         "lostWork",
                         "With dryRun: why the restore point needs acceptGap, if it lies between an unfinished recovery or replay and a redo from an older point; otherwise empty.")
+                .text(
+                        "rejection",
+                        "With dryRun: the first message that is too large for the endpoint, which fails the replay; otherwise empty.")
                 .flag("hasGap", "With dryRun: whether the start needs acceptGap.")
                 .add(
                         "brokenRestorePointNames",

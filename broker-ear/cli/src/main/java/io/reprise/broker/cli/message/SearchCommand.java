@@ -42,7 +42,10 @@ public final class SearchCommand implements Runnable {
             description = "A message selector, such as \"customer = 42\".")
     private @Nullable String selector;
 
-    @Option(names = "--from", paramLabel = "TIME", description = "With --log: received since an age (1h) or a time (09:00).")
+    @Option(
+            names = "--from",
+            paramLabel = "TIME",
+            description = "With --log: received since an age (1h) or a time (09:00).")
     private @Nullable LogPosition from;
 
     @Option(names = "--to", paramLabel = "TIME", description = "With --log: received until then.")
@@ -70,7 +73,8 @@ public final class SearchCommand implements Runnable {
         }
         if ((range().isEmpty() && correlationId == null && messageId == null && selector == null)
                 || (selector != null && selector.isBlank())) {
-            throw ExitCode.USAGE.failure("Say what to find, with --correlation-id, --message-id or --selector" + (log ? ", or with --from, --to or --topic." : "."));
+            throw ExitCode.USAGE.failure("Say what to find, with --correlation-id, --message-id or --selector"
+                    + (log ? ", or with --from, --to or --topic." : "."));
         }
         DeadLetterSource source = dead ? DeadLetterSource.of(session.semp(), queue, false, null) : null;
         String where = where(source == null ? null : source.where());
@@ -105,8 +109,12 @@ public final class SearchCommand implements Runnable {
     }
 
     private String range() {
-        return (from == null ? "" : "&receivedFrom=" + BrokerHttp.encode(from.value().toString()))
-                + (to == null ? "" : "&receivedTo=" + BrokerHttp.encode(to.value().toString()))
+        return (from == null
+                        ? ""
+                        : "&receivedFrom=" + BrokerHttp.encode(from.value().toString()))
+                + (to == null
+                        ? ""
+                        : "&receivedTo=" + BrokerHttp.encode(to.value().toString()))
                 + (topic == null ? "" : "&topic=" + BrokerHttp.encode(topic));
     }
 

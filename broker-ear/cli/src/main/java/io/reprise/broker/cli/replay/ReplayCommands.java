@@ -10,8 +10,8 @@ import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.cli.terminal.Table;
 import jakarta.json.JsonObject;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -86,6 +86,9 @@ public record ReplayCommands(Session session) {
             return;
         }
         consumed.requireNoGap(plan);
+        if (!Fields.text(plan, "rejection").isEmpty()) {
+            throw ExitCode.FAILED.failure("The replay would fail. " + Fields.text(plan, "rejection"));
+        }
         if (session.terminal().isInteractive() || Fields.number(plan, "removedMsgCount") > 0) {
             session.confirm(consequences(plan));
         }
@@ -129,15 +132,12 @@ public record ReplayCommands(Session session) {
             if (age == null || rejected.exitCode() != ExitCode.FAILED) {
                 throw rejected;
             }
-            JsonObject log = LogCommands.require(session);
-            if (Instant.now().getEpochSecond() - Fields.number(log, "createdTime") > age.toSeconds()) {
-                throw rejected;
-            }
-            request.put("fromTime", Fields.number(log, "createdTime"));
-            JsonObject plan = plan(queue, request, null);
-            session.terminal()
-                    .note("The log was created at " + Fields.time(log, "createdTime")
-                            + ", so the replay starts there.");
+            // A client may not read the log, so another dry run finds its first message.
+            dryRun.put("acceptGap", true);
+            JsonObject plan = session.semp().action(Semp.queue(queue) + "/startReplay", dryRun);
+            long firstTime = Fields.number(plan, "fromTime");
+            request.putAll(firstTime == 0 ? Map.of("acceptGap", true) : Map.of("fromTime", firstTime));
+            session.terminal().note("The log was created later than that, so the replay starts at its beginning.");
             return plan;
         }
     }
@@ -175,7 +175,9 @@ public record ReplayCommands(Session session) {
             }
         }
         if (Fields.text(state, "replayState").equals("failed")) {
-            throw ExitCode.FAILED.failure("The replay failed: " + Fields.text(state, "lastReplayFailureReason"));
+            throw ExitCode.FAILED.failure(("The replay failed: " + Fields.text(state, "lastReplayFailureReason") + " "
+                            + Fields.text(state, "lastReplayFailureDetail"))
+                    .strip());
         }
         return state;
     }
@@ -205,7 +207,9 @@ public record ReplayCommands(Session session) {
     }
 
     private JsonObject state(String queue) {
-        return session.semp().monitor(Semp.queue(queue) + "?select=queueName,bindCount,replay*,lastReplay*");
+        Map<String, Object> fields = new LinkedHashMap<>(Map.of("queueName", queue));
+        fields.putAll(session.semp().monitor(Semp.queue(queue) + "/replayStatus"));
+        return Fields.object(fields);
     }
 
     @Command(

@@ -43,11 +43,15 @@ class SearchPagesTest {
 
     @Test
     void theLogIsSearchedByTimeAndTopic() {
-        broker.answer("/reprise/SEMP/v2/monitor/msgVpns/default/replayLogs", 200, request -> "{\"data\": [{\"replayLogName\": \"all\"}], \"meta\": {}}");
+        broker.answer(
+                "/reprise/SEMP/v2/monitor/msgVpns/default/replayLogs",
+                200,
+                request -> "{\"data\": [{\"replayLogName\": \"all\"}], \"meta\": {}}");
 
         broker.run(0, "message search --log --from 2h --to 1700000000 --topic p/x/>");
 
-        assertThat(broker.requests().get(1).uri().getQuery()).contains("receivedFrom=-PT2H&receivedTo=1700000000&topic=p/x/>");
+        assertThat(broker.requests().get(1).uri().getQuery())
+                .contains("receivedFrom=-PT2H&receivedTo=1700000000&topic=p/x/>");
         assertThat(broker.run(2, "message search q --topic p")).contains("need --log");
     }
 }

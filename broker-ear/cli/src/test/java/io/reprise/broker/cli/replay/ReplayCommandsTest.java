@@ -60,4 +60,22 @@ class ReplayCommandsTest {
 
         assertThat(broker.run(1, "replay wait q")).contains("has had no replay");
     }
+
+    @Test
+    void aMessageThatIsTooLargeStopsTheCommandAfterTheDryRun() {
+        answer("{\"data\": {\"rejection\": \"Message 2 has 9 bytes\"}}");
+
+        assertThat(broker.run(1, "replay start q")).contains("would fail", "Message 2 has 9 bytes");
+    }
+
+    @Test
+    void aWaitUsesOnlyWhatAClientMayCall() {
+        answer("{\"data\": {}}", "{\"data\": {}}", state("complete", true, 0));
+
+        broker.run(0, "replay start q --wait");
+
+        assertThat(broker.requests())
+                .map(request -> request.uri().getPath())
+                .allMatch(path -> path.matches(".*/q/(startReplay|replayStatus)"));
+    }
 }

@@ -224,7 +224,8 @@ public final class ReplayDecider {
                 break;
             }
         }
-        if (copies.rejected) {
+        if (!copies.rejection.isEmpty()) {
+            core.counters().replayRejected(endpoint.id(), copies.rejection);
             end(endpointState, ReplayFailure.MESSAGE_REJECTED, draft);
         } else {
             long cursorMsgId = copies.complete ? feed.throughMsgId() : copies.cursor(feed.fromMsgId());
@@ -350,8 +351,8 @@ public final class ReplayDecider {
         private long bytes;
         /** Whether every message so far has fitted. */
         boolean complete = true;
-        /** Whether a message can never fit. */
-        boolean rejected;
+        /** Why a message can never fit; empty if there is none. */
+        String rejection = "";
 
         /** The number of scheduled messages that were skipped, because their sender has replaced or cancelled them. */
         int withdrawn;
@@ -379,12 +380,12 @@ public final class ReplayDecider {
                 return true;
             }
             long quota = settings.isLastValueQueue() ? Long.MAX_VALUE : settings.maxSpoolBytes();
-            rejected = message.sizeBytes() > settings.maxMsgSizeBytes() || message.sizeBytes() > quota;
+            rejection = OversizedMessage.describe(message, settings);
             long usedBytes = endpointState.sizeBytes() + draft.added(endpointState.id()).bytes + bytes;
             // One copy is always allowed, so the VPN's reserve can only slow a replay down.
             boolean leavesReserve =
                     usedBytes == 0 || settings.isLastValueQueue() || bytes + message.sizeBytes() <= shareBytes;
-            complete = !rejected && usedBytes + message.sizeBytes() <= quota && leavesReserve;
+            complete = rejection.isEmpty() && usedBytes + message.sizeBytes() <= quota && leavesReserve;
             if (complete) {
                 copies.add(new Copy(message, placement(message)));
                 bytes += message.sizeBytes();

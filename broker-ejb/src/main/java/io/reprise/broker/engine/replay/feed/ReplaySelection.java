@@ -38,6 +38,7 @@ public final class ReplaySelection {
     private final Diverts diverts;
     private final @Nullable LongPredicate consumed;
     private final boolean hasDatedDiverts;
+    private final long addressSinceMillis;
     private final ReplayScope scope;
     /** A routing table with a single endpoint, so that matching time does not depend on the number of filters. */
     private final RoutingTable filters = new RoutingTable();
@@ -63,6 +64,7 @@ public final class ReplaySelection {
         this.diverts = new Diverts(routes);
         this.hasDatedDiverts = routes.diverts().stream().anyMatch(divert -> divert.sinceMillis() != 0);
         this.scope = scope;
+        this.addressSinceMillis = routes.addressSinceMillis();
         this.core = core;
         this.endpoint = endpoint;
         this.filters.addTopicEndpoint(ENDPOINT_ID, filters);
@@ -99,17 +101,17 @@ public final class ReplaySelection {
         if (diverts.startAt(topic)) {
             return test(
                     slot,
-                    matches(topic),
+                    matches(topic, slot),
                     message -> isRoutedHere(slot, topic, message, isWaiting) && matchesSelector(message));
         }
-        return (consumed == null ? matches(topic) : consumed.test(slot.msgId()))
+        return (consumed == null ? matches(topic, slot) : consumed.test(slot.msgId()))
                 && (selectors.isEmpty() || test(slot, true, this::matchesSelector));
     }
 
     /** A waiting message may have come through an earlier version of a divert. It is no secret, and must not be discarded. */
     private boolean isRoutedHere(MessageSlot slot, TopicName topic, Message message, boolean isWaiting) {
-        LongPredicate arrives = timeMillis ->
-                diverts.destinationsAt(timeMillis, topic, message).stream().anyMatch(this::matches);
+        LongPredicate arrives = timeMillis -> diverts.destinationsAt(timeMillis, topic, message).stream()
+                .anyMatch(destination -> matches(destination, slot));
         return arrives.test(slot.spooledTimeMillis()) || (isWaiting && arrives.test(Long.MAX_VALUE));
     }
 
@@ -138,8 +140,10 @@ public final class ReplaySelection {
                 .orElse(slot);
     }
 
-    private boolean matches(TopicName topic) {
-        return !filters.match(topic).isEmpty();
+    /** What was sent to an earlier queue of this name may have belonged to someone else. */
+    private boolean matches(TopicName topic, MessageSlot slot) {
+        return !(topic.isQueueTopic() && slot.spooledTimeMillis() < addressSinceMillis)
+                && !filters.match(topic).isEmpty();
     }
 
     private boolean matchesSelector(Message message) {

@@ -17,7 +17,8 @@ public record StartingRoutes(VpnCore core) {
             return plan.scope();
         }
         ReplayRoutes routes = finder().routesTo(endpoint, endpoint.routingFilters());
-        return plan.scope().with(plan.byClient() ? routes : routes.forAllAges());
+        return plan.scope()
+                .with(plan.byClient() ? routes.toQueueCreatedAt(endpoint.createdMillis()) : routes.forAllAges());
     }
 
     /** Returns the routes of a scope that {@link #fix} returned. A replay that started at format level 1 has stored none. */

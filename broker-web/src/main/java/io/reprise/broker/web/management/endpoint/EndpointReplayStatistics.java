@@ -31,6 +31,7 @@ import io.reprise.broker.model.replay.ReplayStatus;
  * @param replayDiscardedWaitingMsgCount waiting messages that the last replay has deleted, because of {@code keepBacklog=false}
  * @param replayCaughtUp whether every message that was published before the last replay joined the live messages has left the endpoint
  * @param replayUnconsumedMsgCount those of these messages that were dead-lettered, deleted or moved instead of being consumed
+ * @param lastReplayFailureDetail the message and the limit behind {@code REPLAY_MESSAGE_REJECTED}; empty after a restart
  */
 public record EndpointReplayStatistics(
         String replayState,
@@ -56,7 +57,8 @@ public record EndpointReplayStatistics(
         long replayDiscardedMsgCount,
         long replayDiscardedWaitingMsgCount,
         boolean replayCaughtUp,
-        long replayUnconsumedMsgCount) {
+        long replayUnconsumedMsgCount,
+        String lastReplayFailureDetail) {
     private static final long MILLIS_PER_SECOND = 1_000;
 
     static EndpointReplayStatistics of(ReplayStatus status) {
@@ -84,6 +86,7 @@ public record EndpointReplayStatistics(
                 status.discardedMsgs(),
                 status.discardedWaitingMsgs(),
                 status.caughtUp(),
-                status.unconsumedMsgs());
+                status.unconsumedMsgs(),
+                status.lastFailureDetail());
     }
 }

@@ -44,6 +44,7 @@ final class ReplayResponses {
         result.put("missingMsgCount", preview.missingMsgs());
         result.put("unrecordedBeforeTime", (preview.unrecordedBeforeMillis() + 999) / 1_000);
         result.put("lostWork", preview.lostWork());
+        result.put("rejection", preview.rejection());
         result.put("hasGap", preview.hasGap());
         result.put("brokenRestorePointNames", preview.brokenRestorePoints());
         result.put("summary", summary(preview, running));
@@ -81,6 +82,9 @@ final class ReplayResponses {
             text.append(preview.range().hasGap() ? " Warning: messages after the start have" : " The log has");
             text.append(" been trimmed, and " + (preview.range().hasGap() ? "the log " : "") + "reaches back only to "
                     + Instant.ofEpochMilli(preview.range().trimmedBeforeMillis()) + ".");
+        }
+        if (!preview.rejection().isEmpty()) {
+            text.append(" Warning: the replay would fail. " + preview.rejection());
         }
         if (preview.missingMsgs() > 0) {
             text.append(" Warning: the log lacks " + messages(preview.missingMsgs()) + " consumed in this period.");
