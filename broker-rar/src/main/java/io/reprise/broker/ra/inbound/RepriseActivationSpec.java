@@ -241,6 +241,10 @@ public class RepriseActivationSpec extends RemoteActivationProperties implements
         putProperty("replayId", value);
     }
 
+    public void setReplayKeepBacklog(String value) {
+        putProperty("replayKeepBacklog", value);
+    }
+
     public void setReplayAcceptGap(String value) {
         putProperty("replayAcceptGap", value);
     }

@@ -30,10 +30,11 @@ final class ReplayCommand {
         String from = options.remove(ReplayOptions.FROM);
         String id = options.remove(ReplayOptions.ID);
         String acceptGap = options.remove(ReplayOptions.ACCEPT_GAP);
+        String keepBacklog = options.remove(ReplayOptions.KEEP_BACKLOG);
         if (from == null || id == null || !options.isEmpty()) {
             throw malformed();
         }
-        return ReplayOptions.of(from, id, acceptGap);
+        return ReplayOptions.of(from, id, acceptGap, keepBacklog);
     }
 
     /** Percent-decodes a value. A plus sign is kept, because time zone offsets contain one. */

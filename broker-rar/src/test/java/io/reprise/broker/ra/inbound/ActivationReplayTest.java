@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.replay.ReplayBacklog;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.spi.management.ActivationState;
@@ -97,6 +98,17 @@ class ActivationReplayTest {
 
         assertThat(replays().acceptedRequest("audit"))
                 .isEqualTo(ReplayRequest.from(new ReplayStart.FromTime(Instant.parse("2026-11-30T10:40:00Z"))));
+    }
+
+    @Test
+    void aBeanDiscardsWaitingMessagesOnlyIfItAsksTo() throws Exception {
+        spec.setReplayKeepBacklog("false");
+        vpn.createQueue("q");
+
+        activate();
+
+        assertThat(replays().acceptedRequest("audit"))
+                .isEqualTo(ReplayRequest.from(new ReplayStart.Beginning()).with(ReplayBacklog.DISCARD));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.reprise.broker.ra.inbound.settings;
 
 import static io.reprise.broker.ra.inbound.settings.ActivationProperty.*;
+import static io.reprise.broker.ra.inbound.settings.ActivationProperty.REPLAY_KEEP_BACKLOG;
 
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
@@ -242,8 +243,12 @@ public final class ActivationParser {
             rawProperties.addConflict(REPLAY_ACCEPT_GAP, REPLAY_FROM, "no replay is requested");
         }
         boolean acceptGap = rawProperties.flag(REPLAY_ACCEPT_GAP);
-        return from.flatMap(
-                text -> location.flatMap(found -> id.map(name -> new ReplayOptions(text, found, name, acceptGap))));
+        Optional<Boolean> keepBacklog = rawProperties.flagIfSet(REPLAY_KEEP_BACKLOG);
+        if (from.isEmpty() && keepBacklog.isPresent()) {
+            rawProperties.addConflict(REPLAY_KEEP_BACKLOG, REPLAY_FROM, "no replay is requested");
+        }
+        return from.flatMap(text -> location.flatMap(found ->
+                id.map(name -> new ReplayOptions(text, found, name, acceptGap, ReplayOptions.backlog(keepBacklog)))));
     }
 
     private static ReplayLocation location(String text) {

@@ -209,6 +209,10 @@ public enum ActivationProperty {
             described(ReplayOptions.ID_ALLOWED),
             "Identifies the replay; required with `replayFrom`. Each id starts one replay, however often "
                     + "the bean is deployed."),
+    REPLAY_KEEP_BACKLOG(
+            ReplayOptions.KEEP_BACKLOG,
+            flag().defaultIs("they arrive in the order of publication"),
+            "`true` delivers the [waiting messages](../replay.md#waiting-messages) after the replay's range. `false` discards those that it does not select."),
     REPLAY_ACCEPT_GAP(
             ReplayOptions.ACCEPT_GAP,
             flag().byDefault(false),

@@ -26,8 +26,8 @@ import org.apache.qpid.jms.JmsDestination;
  */
 public record DestinationOptions(String name, Optional<ReplayOptions> replay, Optional<LiveSubscriptionSpec> live) {
     private static final String REPLAY_OPTIONS = ReplayOptions.FROM + " with " + ReplayOptions.ID;
-    private static final String ALLOWED =
-            REPLAY_OPTIONS + " and " + ReplayOptions.ACCEPT_GAP + "; " + String.join(", ", LiveOptions.NAMES);
+    private static final String ALLOWED = REPLAY_OPTIONS + ", " + ReplayOptions.ACCEPT_GAP + " and "
+            + ReplayOptions.KEEP_BACKLOG + "; " + String.join(", ", LiveOptions.NAMES);
 
     /** Throws INVALID_PARAMETER, naming the option that is unknown, repeated, malformed or missing. */
     public static DestinationOptions of(JmsDestination destination) {
@@ -120,7 +120,8 @@ public record DestinationOptions(String name, Optional<ReplayOptions> replay, Op
                     address, (from == null ? ReplayOptions.FROM : ReplayOptions.ID) + " is missing", REPLAY_OPTIONS);
         }
         try {
-            return Optional.of(ReplayOptions.of(from, id, values.get(ReplayOptions.ACCEPT_GAP)));
+            return Optional.of(ReplayOptions.of(
+                    from, id, values.get(ReplayOptions.ACCEPT_GAP), values.get(ReplayOptions.KEEP_BACKLOG)));
         } catch (BrokerException malformed) {
             throw new BrokerException(
                     malformed.code(), "options of " + address + ": " + malformed.getMessage(), malformed);

@@ -4,6 +4,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.replay.ReplayBacklog;
 import io.reprise.broker.model.replay.ReplayLocation;
 import io.reprise.broker.model.replay.ReplayLogStatus;
 import io.reprise.broker.model.replay.ReplayRange;
@@ -23,13 +24,14 @@ import org.jspecify.annotations.Nullable;
  * The replay that a consumer requests when it binds; see docs/replay.md. The {@code id} (1–200 characters) makes it run
  * only once, however often the consumer binds. {@code text} is {@code from} as the client wrote it. Immutable.
  */
-public record ReplayOptions(String text, ReplayLocation from, String id, boolean acceptGap) {
+public record ReplayOptions(String text, ReplayLocation from, String id, boolean acceptGap, ReplayBacklog backlog) {
     /** The option names that applications use for the start location and the id. */
     public static final String FROM = "replayFrom";
 
     public static final String ID = "replayId";
     public static final String ACCEPT_GAP = "replayAcceptGap";
-    public static final List<String> NAMES = List.of(FROM, ID, ACCEPT_GAP);
+    public static final String KEEP_BACKLOG = "replayKeepBacklog";
+    public static final List<String> NAMES = List.of(FROM, ID, ACCEPT_GAP, KEEP_BACKLOG);
     public static final String ID_ALLOWED = "1–200 characters";
     private static final int MAX_ID_CHARACTERS = 200;
 
@@ -37,15 +39,27 @@ public record ReplayOptions(String text, ReplayLocation from, String id, boolean
     private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(5);
 
     /** Parses the options. Throws INVALID_PARAMETER, naming the malformed one. */
-    public static ReplayOptions of(String from, String id, @Nullable String acceptGap) {
-        if (acceptGap != null && !acceptGap.matches("(?i)true|false")) {
-            throw BrokerException.refused(
-                    ErrorCode.INVALID_PARAMETER, ACCEPT_GAP, "'" + acceptGap + "'", "true or false");
-        }
+    public static ReplayOptions of(String from, String id, @Nullable String acceptGap, @Nullable String keepBacklog) {
         if (!isValidId(id)) {
             throw BrokerException.refused(ErrorCode.INVALID_PARAMETER, ID, "'" + id + "'", ID_ALLOWED);
         }
-        return new ReplayOptions(from, ReplayLocation.parse(FROM, from), id, Boolean.parseBoolean(acceptGap));
+        return new ReplayOptions(
+                from,
+                ReplayLocation.parse(FROM, from),
+                id,
+                flag(ACCEPT_GAP, acceptGap).orElse(false),
+                backlog(flag(KEEP_BACKLOG, keepBacklog)));
+    }
+
+    public static ReplayBacklog backlog(Optional<Boolean> keepBacklog) {
+        return keepBacklog.map(ReplayBacklog::of).orElse(ReplayBacklog.IN_ORDER);
+    }
+
+    private static Optional<Boolean> flag(String name, @Nullable String value) {
+        if (value != null && !value.matches("(?i)true|false")) {
+            throw BrokerException.refused(ErrorCode.INVALID_PARAMETER, name, "'" + value + "'", "true or false");
+        }
+        return Optional.ofNullable(value).map(Boolean::parseBoolean);
     }
 
     public static boolean isValidId(String id) {
@@ -60,7 +74,8 @@ public record ReplayOptions(String text, ReplayLocation from, String id, boolean
      */
     public Optional<ReplayRange> startReplay(ConsumerFlow flow, InstantSource clock) {
         try {
-            return flow.startReplay(id, ReplayRequest.from(from.start(clock, acceptGap)));
+            return flow.startReplay(
+                    id, ReplayRequest.from(from.start(clock, acceptGap)).with(backlog));
         } catch (BrokerException e) {
             throw withOptions(e);
         }

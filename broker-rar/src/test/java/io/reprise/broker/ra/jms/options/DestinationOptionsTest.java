@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.replay.ReplayBacklog;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.ra.fake.ObservedReplays;
@@ -85,6 +86,18 @@ public class DestinationOptionsTest extends ClientFixture {
                         ReplayStart.FromTime.class,
                         from -> assertThat(from.time())
                                 .isBetween(before, Instant.now().minus(Duration.ofMinutes(20))));
+    }
+
+    @Test
+    void aConsumerCanDiscardTheWaitingMessages() throws JMSException {
+        String address = "orders?replayFrom=beginning&replayId=x&replayKeepBacklog=";
+
+        assertThatThrownBy(() -> session.createConsumer(session.createQueue(address + "no")))
+                .hasMessageContaining("true or false");
+        session.createConsumer(session.createQueue(address + "false"));
+
+        assertThat(replays().acceptedRequest("x"))
+                .isEqualTo(ReplayRequest.from(new ReplayStart.Beginning()).with(ReplayBacklog.DISCARD));
     }
 
     @Test
