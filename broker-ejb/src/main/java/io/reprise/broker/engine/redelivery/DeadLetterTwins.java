@@ -2,6 +2,7 @@ package io.reprise.broker.engine.redelivery;
 
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.delivery.DeadLetter;
+import io.reprise.broker.model.endpoint.EndpointKind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,9 @@ record DeadLetterTwins(MessageListing listing, DeadLetterIndex index) {
             MessageSlot slot = listing.core().reader().slot(msgId);
             DeadLetter death = slot == null ? null : slot.deadLetter();
             if (slot != null && death != null && listing.readableTopics().test(slot.topic())) {
-                Long first = oldest.putIfAbsent(List.of(slot.rootMsgId(), death.endpointName()), msgId);
+                EndpointKind kind =
+                        ReturnPath.kindOfSource(slot.alias(), listing.core().directory());
+                Long first = oldest.putIfAbsent(List.of(slot.rootMsgId(), kind, death.endpointName()), msgId);
                 if (first != null) {
                     twins.put(msgId, first);
                     twins.putIfAbsent(first, msgId);

@@ -65,6 +65,26 @@ class SameNamedSourcesTest extends QueueFixture {
     }
 
     @Test
+    void theirCopiesOfOneMessageAreNoTwins() {
+        broker.administration.createEndpoint(
+                QUEUE, "both", EndpointSettings.defaults(QUEUE), List.of(TopicFilter.of("v")));
+        broker.administration.createEndpoint(
+                TOPIC_ENDPOINT, "both", EndpointSettings.defaults(TOPIC_ENDPOINT), List.of(TopicFilter.of("v")));
+        broker.publish("v", "for both").orThrow();
+        messages("both").deadLetter("");
+        broker.administration.messages(TOPIC_ENDPOINT, "both").deadLetter("");
+        DeadLetterFilter ofBoth = new DeadLetterFilter("both", "");
+        messages(DMQ).countDeadLetters(ofBoth, ENOUGH);
+
+        List<Long> msgIds = messages(DMQ).find(ofBoth, new MessageSearch("", 0, 10, ENOUGH), false).messages().stream()
+                .map(MessageView::msgId)
+                .toList();
+
+        assertThat(msgIds).hasSize(2);
+        assertThat(messages(DMQ).twinsOf(msgIds)).isEmpty();
+    }
+
+    @Test
     void retriesOnlyThoseOfOneKind() {
         messages(DMQ).retrySelected(new MessageSelection("", from(TOPIC_ENDPOINT), Long.MAX_VALUE));
 

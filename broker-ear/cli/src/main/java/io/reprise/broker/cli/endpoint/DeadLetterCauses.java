@@ -46,7 +46,7 @@ record DeadLetterCauses(
         return new Table()
                 .column("CAUSE ID", ID)
                 .column("MESSAGES", COUNT)
-                .column("SOURCE", "deathEndpointName")
+                .column("SOURCE", DeadLetterSource::describe)
                 .column("REASON", "deathReason")
                 .time("LAST", "lastDeathTime")
                 .column("CAUSE", CAUSE);

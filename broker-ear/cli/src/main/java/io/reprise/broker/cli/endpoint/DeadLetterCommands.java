@@ -78,7 +78,7 @@ public record DeadLetterCommands(Session session) {
                 new Table()
                         .column("ID", "msgId")
                         .time("FAILED", "deathTime")
-                        .column("SOURCE", "deathEndpointName")
+                        .column("SOURCE", DeadLetterSource::describe)
                         .column("REASON", "deathReason")
                         .column("DELIVERIES", "deathCount")
                         .column(
@@ -165,8 +165,9 @@ public record DeadLetterCommands(Session session) {
         Semp semp = session.semp();
         CountedMessages counted = CountedMessages.read(semp, source.deadQueue(), source.where(id));
         if (counted.count() == 0) {
-            throw ExitCode.NOT_FOUND.failure(
-                    "No dead messages have the cause '" + id + "'. See " + session.mention("dead causes") + ".");
+            throw ExitCode.NOT_FOUND.failure("No dead messages have the cause '" + id + "'. See "
+                    + session.mention("dead causes") + "."
+                    + (source.origin().containsValue("queue") ? " For a topic endpoint's, add --topic-endpoint." : ""));
         }
         return counted;
     }

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record DeadLetterSource(Endpoint deadQueue, Map<String, String> origin) {
     private static final String NAME = "deathEndpointName";
+    private static final String TYPE = "deathEndpointType";
+    private static final String TOPIC_ENDPOINT = "topicEndpoint";
 
     /**
      * A name is that of a queue, or else of a topic endpoint.
@@ -65,7 +67,7 @@ public record DeadLetterSource(Endpoint deadQueue, Map<String, String> origin) {
 
     private static DeadLetterSource on(String deadQueue, Endpoint endpoint) {
         Map<String, String> origin = new LinkedHashMap<>(Map.of(NAME, endpoint.name()));
-        origin.put("deathEndpointType", endpoint.kind() == Endpoint.Kind.QUEUE ? "queue" : "topicEndpoint");
+        origin.put(TYPE, endpoint.kind() == Endpoint.Kind.QUEUE ? "queue" : TOPIC_ENDPOINT);
         return new DeadLetterSource(Endpoint.queue(deadQueue), origin);
     }
 
@@ -89,9 +91,18 @@ public record DeadLetterSource(Endpoint deadQueue, Map<String, String> origin) {
         JsonObject message = semp.monitor(path);
         if (!origin.entrySet().stream()
                 .allMatch(field -> Fields.text(message, field.getKey()).equals(field.getValue()))) {
-            throw ExitCode.FAILED.failure(
-                    "The message came from another endpoint: '" + Fields.text(message, NAME) + "'.");
+            throw ExitCode.FAILED.failure("The message came from another endpoint: '" + Fields.text(message, NAME)
+                    + "'." + (isOfTopicEndpoint(message) ? " To name that topic endpoint, add --topic-endpoint." : ""));
         }
         return path;
+    }
+
+    /** Returns the source of a dead letter or a cause, for a table. A queue and a topic endpoint can have the same name. */
+    static String describe(JsonObject row) {
+        return (isOfTopicEndpoint(row) ? "topic endpoint " : "") + Fields.text(row, NAME);
+    }
+
+    private static boolean isOfTopicEndpoint(JsonObject row) {
+        return Fields.text(row, TYPE).equals(TOPIC_ENDPOINT);
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DeadEditTest {
     @RegisterExtension
     private final MockBroker broker = new MockBroker().answer("/", 200, request -> """
-            {"data":{"msgId":8,"deadMsgQueue":"dead","deathEndpointName":"orders"},"meta":{}}""");
+            {"data":{"msgId":8,"deadMsgQueue":"dead","deathEndpointName":"orders","deathEndpointType":"queue"},"meta":{}}""");
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
