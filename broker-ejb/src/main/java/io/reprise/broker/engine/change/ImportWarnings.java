@@ -12,6 +12,7 @@ import io.reprise.broker.model.definition.VpnDefinition;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.management.RetryDefaults;
 import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.settings.AttributeValues;
 import io.reprise.broker.model.topic.TopicFilter;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Finds what is valid in the objects that an import creates or changes, but probably not what was meant. Used for one VPN. */
+/** Finds what is valid in the changes of an import, but probably not what was meant. Used for one VPN. */
 public final class ImportWarnings {
     private static final Pattern HIDDEN_SPACE = Pattern.compile("^ | \\z|[\\p{Z}\\p{Cc}\\p{Cf}&&[^ ]]");
 
@@ -78,6 +79,12 @@ public final class ImportWarnings {
     private void checkChange(PlannedChange change) {
         if (change.action() == PlannedAction.CREATE || change.action() == PlannedAction.CHANGE) {
             written.add(List.of(change.collection(), change.name()));
+        }
+        if (change.action() == PlannedAction.DELETE
+                && change.collection().equals(ObjectKind.CLIENT_USERNAME.collection())) {
+            add(
+                    "client username '" + change.name() + "'",
+                    "Deleting it also ends a revocation and its ACL profile, if the user's role gives access to the VPN.");
         }
         if (change.action() == PlannedAction.CREATE) {
             boolean isFilter = List.of(DefinitionNames.SUBSCRIPTIONS, DefinitionNames.TOPIC_FILTERS)

@@ -85,6 +85,20 @@ class ImportConsequencesTest {
     }
 
     @Test
+    void warnsThatPruningAClientUsernameEndsItsRevocation() {
+        merge("'clientUsernames':[{'clientUsername':'payroll','enabled':false}]");
+        byte[] without = "{\"definitionsVersion\":2,\"msgVpns\":[{\"msgVpnName\":\"default\"}]}"
+                .getBytes(StandardCharsets.UTF_8);
+
+        ImportPlan plan = broker.definitions()
+                .importDocument(
+                        DefinitionsReader.read(without, "test"),
+                        new ImportOptions(true, true, false, OnConflict.MERGE, Optional.empty()));
+
+        assertThat(plan.warnings()).singleElement().asString().contains("'payroll'", "ends a revocation");
+    }
+
+    @Test
     void aStartUpFileIsMergedInEachEncoding(@TempDir Path folder) throws IOException {
         merge("'maxMsgHistoryUsage':1");
         for (String charset : List.of("UTF-8", "UTF-16", "UTF-16BE", "UTF-16LE", "x-UTF-16LE-BOM")) {
