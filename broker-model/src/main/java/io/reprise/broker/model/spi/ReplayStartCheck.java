@@ -37,7 +37,7 @@ public record ReplayStartCheck(String description, ReplayLogView log) {
                     description + " from a time",
                     time,
                     "from " + Instant.ofEpochMilli(log.createdMillis()) + ", when " + logLabel()
-                            + " was created, to now");
+                            + " was created, to now; an earlier time needs acceptGap=true (--accept-gap)");
         }
     }
 

@@ -57,7 +57,7 @@ public record ReplayCommands(Session session) {
                             names = "--keep-backlog",
                             negatable = true,
                             description =
-                                    "Deliver the waiting messages after the replayed ones, instead of in the order of publication. --no-keep-backlog discards those that the replay does not select.")
+                                    "Replay none of the waiting messages, and hold them back until the range has been added. --no-keep-backlog discards those that the replay does not select.")
                     @Nullable
                     Boolean keepBacklog,
             @Option(names = "--dry-run", description = "Only count what the replay would do.") boolean dryRun,

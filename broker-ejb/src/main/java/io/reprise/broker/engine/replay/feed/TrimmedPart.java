@@ -63,7 +63,7 @@ public record TrimmedPart(long throughMsgId, long beforeMillis, long createdMill
                         : ErrorCode.REPLAY_START_MESSAGE_UNAVAILABLE,
                 description + ": messages after its start have been trimmed, and the replay log reaches back only to "
                         + Instant.ofEpochMilli(reachMillis())
-                        + "; allowed: a later start, or acceptGap=true to go on without them");
+                        + "; allowed: a later start, or acceptGap=true (--accept-gap) to go on without them");
     }
 
     /** Adds to a range what it lacks of the requested one. */

@@ -212,7 +212,7 @@ public enum ActivationProperty {
     REPLAY_KEEP_BACKLOG(
             ReplayOptions.KEEP_BACKLOG,
             flag().defaultIs("they arrive in the order of publication"),
-            "`true` delivers the [waiting messages](../replay.md#waiting-messages) after the replay's range. `false` discards those that it does not select."),
+            "`true` replays none of the [waiting messages](../replay.md#waiting-messages), and holds them back until the range has been added. `false` discards those that it does not select."),
     REPLAY_ACCEPT_GAP(
             ReplayOptions.ACCEPT_GAP,
             flag().byDefault(false),
