@@ -103,7 +103,7 @@ class ArchitectureTest {
             .doNotHaveSimpleName("DefinitionExpressions")
             .should()
             .dependOnClassesThat()
-            .resideInAPackage("org.jboss.dmr..");
+            .haveSimpleName("ServerExpressions");
 
     @ArchTest
     static final ArchTests sharedRules = ArchTests.in(SharedRules.class);

@@ -9,6 +9,7 @@ import io.reprise.broker.model.json.Utf16Files;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.object.ObjectKind;
+import io.reprise.broker.model.server.ServerExpressions;
 import io.reprise.broker.model.settings.Attribute;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -18,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jboss.dmr.ValueExpression;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,10 +104,13 @@ public final class DefinitionExpressions {
 
     private String evaluate(String name, String expression) {
         try {
-            return new ValueExpression(expression).resolveString();
+            return ServerExpressions.resolve(expression);
         } catch (IllegalStateException unresolved) {
             throw new BrokerException(
-                    ErrorCode.INVALID_PARAMETER, source + ": " + name + ": " + unresolved.getMessage(), unresolved);
+                    ErrorCode.INVALID_PARAMETER,
+                    source + ": " + name + ": " + unresolved.getMessage()
+                            + ". Give it a value or a default, or write $$ for a dollar sign",
+                    unresolved);
         }
     }
 
