@@ -129,6 +129,7 @@ class GeneratedClientIT extends ManagementSuite {
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 
