@@ -226,8 +226,8 @@ async function preview({ collection, name }, request) {
     lost > 0 && h(Field, { type: "checkbox", required: true, label: `Discard ${plural(lost, "message")}` }),
   ];
   async function run() {
-    const discardThroughMsgId = discards ? counts.discardThroughMsgId : undefined;
-    await act(path, "startReplay", { ...request, discardThroughMsgId, acceptGap: counts.hasGap });
+    const limits = discards ? { discardThroughMsgId: counts.discardThroughMsgId, maxDiscardedMsgCount: lost } : {};
+    await act(path, "startReplay", { ...request, ...limits, acceptGap: counts.hasGap });
     location.assign(progress);
     return `Started a replay to ${name}.`;
   }

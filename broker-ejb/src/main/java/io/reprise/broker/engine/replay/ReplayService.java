@@ -118,6 +118,10 @@ public class ReplayService extends Feature<Replay> implements ReplaySpi {
         RestorePointCatalog points() {
             return recoveries.points();
         }
+
+        ReplayPreviewer previewer() {
+            return new ReplayPreviewer(core, log, locator, recoveries);
+        }
     }
 
     private ReplayAccess replayAccess(Caller caller) {
@@ -155,11 +159,14 @@ public class ReplayService extends Feature<Replay> implements ReplaySpi {
         VpnCore core = replayAccess.core();
         TrimmedPart trimmed;
         try {
-            ReplayPlan plan = LogReader.translatingReadFailures(() -> replayAccess
+            ReplayPlan located = LogReader.translatingReadFailures(() -> replayAccess
                     .locator()
                     .locate(core.directory().replayLog(), endpoint, replayId, request, replayAccess.byClient()));
             trimmed = request.consumed().isEmpty() ? TrimmedPart.read(core) : TrimmedPart.NONE;
             trimmed.requireWhole("replay of " + endpoint.label(), request.from());
+            ReplayPlan plan = LogReader.translatingReadFailures(() -> new DiscardLimit(endpoint, request.backlog())
+                    .enforce(
+                            located, () -> replayAccess.previewer().preview(endpoint, located, request.from(), false)));
             boolean hasGap = false;
             if (request.consumed().isPresent()) {
                 ConsumedMessages consumed = ConsumedMessages.find(
@@ -229,13 +236,13 @@ public class ReplayService extends Feature<Replay> implements ReplaySpi {
         core.awaitSends();
         ReplayLogConfig config = core.directory().replayLog();
         ReplayPlan plan = replayAccess.locator().locate(config, endpoint, "", request, replayAccess.byClient());
-        ReplayPreviewer previewer =
-                new ReplayPreviewer(core, replayAccess.log(), replayAccess.locator(), replayAccess.recoveries());
+        ReplayPreviewer previewer = replayAccess.previewer();
         boolean isFiltered = config != null && config.settings().topicFilterEnabled();
         return request.consumed()
                 .map(period -> ConsumedMessages.find(core, replayAccess.points(), endpoint, period))
                 .map(consumed -> previewer.preview(endpoint, consumed.narrow(plan, null), consumed, isFiltered))
-                .orElseGet(() -> previewer.preview(endpoint, plan, request.from(), isFiltered));
+                .orElseGet(() -> new DiscardLimit(endpoint, request.backlog())
+                        .require(previewer.preview(endpoint, plan, request.from(), isFiltered)));
     }
 
     @Override

@@ -173,7 +173,7 @@ class ReplayBacklogTest extends ReplayFixture {
         ReplayPreview preview = broker.replay().preview(MANAGEMENT, EndpointKind.QUEUE, "q", request);
         publish("b4", "a5");
 
-        start(request.with(ReplayBacklog.discardThrough(preview.discardThroughMsgId())));
+        start(request.with(ReplayBacklog.discardAsIn(preview)));
         publish("b6");
         if (restart) {
             restart();

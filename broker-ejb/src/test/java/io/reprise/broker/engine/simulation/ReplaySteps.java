@@ -109,14 +109,23 @@ final class ReplaySteps {
         private void start(World world, EndpointLedger endpoint) {
             ReplayRequest request = new ReplayRequest(
                     new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), ratePerSecond, selection.text, false);
-            long through = world.replay()
-                    .preview(MANAGEMENT, endpoint.kind(), name, request)
-                    .discardThroughMsgId();
+            ReplayPreview preview = world.replay().preview(MANAGEMENT, endpoint.kind(), name, request);
+            long through = preview.discardThroughMsgId();
             List<ExpectedCopy> counted = List.copyOf(endpoint.copies);
+            List<ConfirmedMessage> loggedBefore = List.copyOf(world.ledger.logged());
             new SendSteps.Publish(0, false, List.of(Send.plain(number, 8))).apply(world);
             world.checkWithinStep.run();
-            world.replay()
-                    .start(MANAGEMENT, endpoint.kind(), name, request.with(ReplayBacklog.discardThrough(through)));
+            try {
+                world.replay()
+                        .start(MANAGEMENT, endpoint.kind(), name, request.with(ReplayBacklog.discardAsIn(preview)));
+            } catch (BrokerException refused) {
+                // The send can trim a waiting message from a full log.
+                boolean lostOne = !world.ledger.logged().containsAll(loggedBefore);
+                if (lostOne && String.valueOf(refused.getMessage()).contains("that were confirmed")) {
+                    return;
+                }
+                throw refused;
+            }
             List<ConfirmedMessage> selected =
                     world.ledger.logged().stream().filter(selection::selects).toList();
             ReplayLedger.start(

@@ -20,7 +20,7 @@ import java.util.List;
  *     point; otherwise empty
  * @param brokenRestorePoints the covered restore points that would no longer be covered after the replay; empty for a client
  * @param replacedMsgs the unconsumed messages of an unfinished replay, which would leave the endpoint because the new replay cancels that one
- * @param discardThroughMsgId for {@link ReplayBacklog#discardThrough}, which then discards no message that this preview has not counted
+ * @param discardThroughMsgId the id of the last of the {@code discardedMsgs}, for {@link ReplayBacklog#discardAsIn}
  * @param rejection names the first message that is too large for the endpoint, at which the replay would fail; empty if there is none
  */
 public record ReplayPreview(

@@ -368,7 +368,12 @@ final class ActionOperations {
                         "True delivers the waiting messages after the range, and false discards those that it does not select. Without it, they are delivered with the range, in the order of publication.")
                 .number(
                         "discardThroughMsgId",
-                        "With keepBacklog=false: the value from a dry run, so that no other messages are discarded than it counted.",
+                        "With keepBacklog=false: the value from a dry run, so that later messages are kept.",
+                        0,
+                        Long.MAX_VALUE)
+                .number(
+                        "maxDiscardedMsgCount",
+                        "With keepBacklog=false: discardedMsgCount from a dry run. The replay is refused if it would discard more.",
                         0,
                         Long.MAX_VALUE)
                 .flag("dryRun", "Counts the affected messages without changing anything.")

@@ -25,11 +25,14 @@ class ReplayCommandsTest {
 
     @Test
     void aDiscardIsLimitedToWhatTheDryRunCounted() {
-        answer("{\"data\": {\"removedMsgCount\": 18, \"discardThroughMsgId\": 77}}", "{\"data\": {}}");
+        answer(
+                "{\"data\": {\"removedMsgCount\": 20, \"discardedMsgCount\": 18, \"discardThroughMsgId\": 77}}",
+                "{\"data\": {}}");
 
         broker.run(0, "replay start q --no-keep-backlog --yes");
 
-        assertThat(broker.requests().get(1).body()).contains("\"keepBacklog\":false", "\"discardThroughMsgId\":77");
+        assertThat(broker.requests().get(1).body())
+                .contains("\"keepBacklog\":false", "\"discardThroughMsgId\":77", "\"maxDiscardedMsgCount\":18");
     }
 
     @Test

@@ -27,6 +27,7 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
     private static final String SELECTOR = "selector";
     private static final String KEEP_BACKLOG = "keepBacklog";
     private static final String DISCARD_THROUGH = "discardThroughMsgId";
+    private static final String MAX_DISCARDED = "maxDiscardedMsgCount";
     private static final String CONSUMED_AFTER = "consumedAfter";
     private static final String CONSUMED_BEFORE = "consumedBefore";
     private static final String ACCEPT_GAP = "acceptGap";
@@ -43,6 +44,7 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
             SELECTOR,
             KEEP_BACKLOG,
             DISCARD_THROUGH,
+            MAX_DISCARDED,
             CONSUMED_AFTER,
             CONSUMED_BEFORE,
             ACCEPT_GAP,
@@ -115,12 +117,18 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
 
     private static ReplayBacklog backlog(JsonFields fields, ReplayBacklog byDefault) {
         ReplayBacklog backlog = fields.flag(KEEP_BACKLOG).map(ReplayBacklog::of).orElse(byDefault);
-        Optional<Long> through = fields.number(DISCARD_THROUGH, 0, Long.MAX_VALUE);
-        if (through.isPresent() && !backlog.equals(ReplayBacklog.DISCARD)) {
-            fields.problems()
-                    .addInvalid(DISCARD_THROUGH, through.get().toString(), "only with " + KEEP_BACKLOG + "=false");
+        boolean discards = backlog.equals(ReplayBacklog.DISCARD);
+        long throughMsgId = discardLimit(fields, DISCARD_THROUGH, discards);
+        long maxMsgs = discardLimit(fields, MAX_DISCARDED, discards);
+        return discards ? new ReplayBacklog(false, throughMsgId, maxMsgs) : backlog;
+    }
+
+    private static long discardLimit(JsonFields fields, String name, boolean discards) {
+        Optional<Long> limit = fields.number(name, 0, Long.MAX_VALUE);
+        if (limit.isPresent() && !discards) {
+            fields.problems().addInvalid(name, limit.get().toString(), "only with " + KEEP_BACKLOG + "=false");
         }
-        return through.map(ReplayBacklog::discardThrough).orElse(backlog);
+        return limit.orElse(Long.MAX_VALUE);
     }
 
     private static int rate(JsonFields fields) {

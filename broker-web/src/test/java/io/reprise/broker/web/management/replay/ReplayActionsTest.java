@@ -164,6 +164,7 @@ class ReplayActionsTest {
                 "{'consumedAfter':'-PT0S','fromTime':'-PT0S'} | fromTime",
                 "{'consumedAfter':'-PT0S','keepBacklog':false} | keepBacklog",
                 "{'discardThroughMsgId':5} | only with keepBacklog=false",
+                "{'maxDiscardedMsgCount':5} | only with keepBacklog=false",
                 "{'consumedAfter':'-PT1M','consumedBefore':'-PT2M'} | consumedBefore",
                 "{'consumedAfter':1800000000} | future",
                 "{'consumedAfter':''} | consumedAfter",
@@ -309,6 +310,17 @@ class ReplayActionsTest {
                 "{'dryRun':true,'keepBacklog':false,'discardThroughMsgId':" + (through - 1) + "}");
 
         assertThat(fewer.data().getInt("discardedMsgCount")).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDiscardOfMoreThanWasConfirmedIsRefused(boolean dryRun) {
+        String body = "{'keepBacklog':false,'dryRun':" + dryRun + ",'maxDiscardedMsgCount':";
+
+        assertThat(putAction("admin", QUEUE + "/startReplay", body + "2}").sempDescription())
+                .contains("would discard: 3", "the 2 that were confirmed");
+        assertThat(putAction("admin", QUEUE + "/startReplay", body + "3}").status())
+                .isEqualTo(200);
     }
 
     @Test
