@@ -2,6 +2,7 @@ package io.reprise.broker.web.management.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.engine.fixture.NumberedSender;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicName;
@@ -51,15 +52,28 @@ class LogSearchTest {
         "receivedFrom=-PT1S, ''"
     })
     void findsByTopicAndTimePageByPage(String query, String expected) {
+        assertThat(search(query)).isEqualTo(expected);
+    }
+
+    @Test
+    void findsAPastPeriodWhileItsTopicsGetMoreMessages() {
+        NumberedSender sender = new NumberedSender(text -> server.engine()
+                .publish(Message.to(TopicName.of("p/x/live")).text(text).build()));
+
+        sender.during(() -> assertThat(search("topic=p/x/%3E&receivedFrom=-PT20S&receivedTo=-PT10S"))
+                .isEqualTo("p/x/1 p/x/2"));
+    }
+
+    /** Stops after more results than any test expects, because a sender could keep it going. */
+    private String search(String query) {
         List<String> topics = new ArrayList<>();
-        for (String next = query + "&count=1"; !next.isEmpty(); ) {
+        for (String next = query + "&count=1"; !next.isEmpty() && topics.size() < 10; ) {
             TestResponse page = server.as("admin").get(MSGS + next);
             topics.addAll(page.column("topic"));
             JsonObject paging = page.json().getJsonObject("meta").getJsonObject("paging");
             next = paging == null ? "" : paging.getString("cursorQuery");
         }
-
-        assertThat(String.join(" ", topics)).isEqualTo(expected);
+        return String.join(" ", topics);
     }
 
     @Test

@@ -58,7 +58,7 @@ class RestorePointsOverHttpTest {
     }
 
     @Test
-    void aPruneAndADeletionNameThePointsThatTheyBreak() {
+    void aPruneNamesThePointsThatItBreaks() {
         call("POST", POINTS, "{'restorePointName':'p','queueNames':['q']}");
         String prune = "SEMP/v2/config/msgVpns/default/definitions?dryRun=true&prune=true&onConflict=keep";
 
@@ -67,6 +67,12 @@ class RestorePointsOverHttpTest {
                             .text())
                     .contains("This breaks restore point 'p'");
         }
+    }
+
+    @Test
+    void aDeletionOfTheLogNamesThePointsThatItBreaks() {
+        call("POST", POINTS, "{'restorePointName':'p','queueNames':['q']}");
+
         assertThat(server.as("admin")
                         .delete("SEMP/v2/config/msgVpns/default/replayLogs/all")
                         .text())
