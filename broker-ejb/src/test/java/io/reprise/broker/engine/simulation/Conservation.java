@@ -2,6 +2,7 @@ package io.reprise.broker.engine.simulation;
 
 import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 
+import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.management.MessageView;
@@ -81,6 +82,7 @@ final class Conservation {
                     .toList()
                     .forEach(this::deadLetter);
             endpoint.copies.stream().filter(copy -> copy.replayed).forEach(endpoint.withdrawn::add);
+endpoint.copies.stream().filter(copy -> copy.merged).forEach(endpoint.interrupted::add);
             ReplayLedger.fail(endpoint);
         } else if (endpoint.replay != null) {
             endpoint.copies.stream()
@@ -200,6 +202,13 @@ final class Conservation {
                         .equals(copy.firstOrigin);
     }
 
+/** Ends the step's record of deliveries. An interrupted one that was not repeated is void if the broker lists its message as free. */
+static void endStep(EndpointLedger endpoint) {
+    endpoint.interrupted.stream().filter(copy -> copy.holder != null && copy.isListedAs(MessageState.FREE)).forEach(ExpectedCopy::voidDelivery);
+    endpoint.interrupted.clear();
+    endpoint.withdrawn.clear();
+}
+
     /** Returns the copy that was delivered, and checks that no other consumer has it. */
     static ExpectedCopy identify(Client client, Delivery delivery) {
         EndpointLedger endpoint = client.binding.endpoint;
@@ -216,7 +225,8 @@ final class Conservation {
                 client,
                 number,
                 endpoint.name);
-        Violation.check(!copy.isTaken(), "delivered twice", "%s got %s", client, copy);
+        if (copy.holder != null && endpoint.interrupted.remove(copy)) { copy.voidDelivery(); }
+Violation.check(!copy.isTaken(), "delivered twice", "%s got %s", client, copy);
         Violation.check(
                 number == copy.sent.send().number()
                         && Arrays.equals(

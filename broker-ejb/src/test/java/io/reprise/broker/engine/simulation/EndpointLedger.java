@@ -1,5 +1,7 @@
 package io.reprise.broker.engine.simulation;
 
+import java.util.HashSet;
+import io.reprise.broker.engine.state.Recovery;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
@@ -32,6 +34,9 @@ final class EndpointLedger {
 
     /** The copies that have just left, by a replay's failure or the acknowledgement of a voided probe. They may have been delivered before that. */
     final List<ExpectedCopy> withdrawn = new ArrayList<>();
+
+/** The waiting messages of a merging replay that has just failed. That voids a delivery from earlier in the step, which the ledger learns of later. */
+final Set<ExpectedCopy> interrupted = new HashSet<>();
 
     final List<ConsumedSelection.Ack> acks = new ArrayList<>();
 

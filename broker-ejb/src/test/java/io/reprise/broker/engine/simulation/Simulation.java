@@ -128,7 +128,7 @@ final class Simulation {
                 record(client, delivery);
             }
         }
-        world.ledger.endpoints().forEach(endpoint -> endpoint.withdrawn.clear());
+        world.ledger.endpoints().forEach(Conservation::endStep);
     }
 
     private void record(Client client, Delivery delivery) {
