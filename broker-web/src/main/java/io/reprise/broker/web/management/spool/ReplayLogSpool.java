@@ -1,5 +1,6 @@
 package io.reprise.broker.web.management.spool;
 
+import java.util.function.Supplier;
 import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.management.ReplayLogName;
 import io.reprise.broker.model.management.ReplayLogSettings;
@@ -19,7 +20,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The configuration of the replay log. A VPN has at most one. */
-record ReplayLogSpool(ReplayLogCall call, ReplayLogAdministration vpn, RestorePoints points)
+record ReplayLogSpool(ReplayLogCall call, ReplayLogAdministration vpn, Supplier<RestorePoints> points)
         implements Spool<ReplayLogSettings> {
     @Override
     public Listing list() {
@@ -64,7 +65,7 @@ record ReplayLogSpool(ReplayLogCall call, ReplayLogAdministration vpn, RestorePo
 
     @Override
     public List<String> deletionWarnings() {
-        List<String> covered = points.list().stream()
+        List<String> covered = points.get().list().stream()
                 .filter(RestorePoint::covered)
                 .map(RestorePoint::name)
                 .toList();
