@@ -2,9 +2,9 @@ package io.reprise.broker.engine.simulation;
 
 import static io.reprise.broker.engine.fixture.TestClient.MANAGEMENT;
 
-import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.delivery.Delivery;
+import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.replay.ReplayState;
 import io.reprise.broker.model.replay.ReplayStatus;
@@ -82,7 +82,7 @@ final class Conservation {
                     .toList()
                     .forEach(this::deadLetter);
             endpoint.copies.stream().filter(copy -> copy.replayed).forEach(endpoint.withdrawn::add);
-endpoint.copies.stream().filter(copy -> copy.merged).forEach(endpoint.interrupted::add);
+            endpoint.copies.stream().filter(copy -> copy.merged).forEach(endpoint.interrupted::add);
             ReplayLedger.fail(endpoint);
         } else if (endpoint.replay != null) {
             endpoint.copies.stream()
@@ -202,12 +202,14 @@ endpoint.copies.stream().filter(copy -> copy.merged).forEach(endpoint.interrupte
                         .equals(copy.firstOrigin);
     }
 
-/** Ends the step's record of deliveries. An interrupted one that was not repeated is void if the broker lists its message as free. */
-static void endStep(EndpointLedger endpoint) {
-    endpoint.interrupted.stream().filter(copy -> copy.holder != null && copy.isListedAs(MessageState.FREE)).forEach(ExpectedCopy::voidDelivery);
-    endpoint.interrupted.clear();
-    endpoint.withdrawn.clear();
-}
+    /** Ends the step's record of deliveries. An interrupted one that was not repeated is void if the broker lists its message as free. */
+    static void endStep(EndpointLedger endpoint) {
+        endpoint.interrupted.stream()
+                .filter(copy -> copy.holder != null && copy.isListedAs(MessageState.FREE))
+                .forEach(ExpectedCopy::voidDelivery);
+        endpoint.interrupted.clear();
+        endpoint.withdrawn.clear();
+    }
 
     /** Returns the copy that was delivered, and checks that no other consumer has it. */
     static ExpectedCopy identify(Client client, Delivery delivery) {
@@ -225,8 +227,10 @@ static void endStep(EndpointLedger endpoint) {
                 client,
                 number,
                 endpoint.name);
-        if (copy.holder != null && endpoint.interrupted.remove(copy)) { copy.voidDelivery(); }
-Violation.check(!copy.isTaken(), "delivered twice", "%s got %s", client, copy);
+        if (copy.holder != null && endpoint.interrupted.remove(copy)) {
+            copy.voidDelivery();
+        }
+        Violation.check(!copy.isTaken(), "delivered twice", "%s got %s", client, copy);
         Violation.check(
                 number == copy.sent.send().number()
                         && Arrays.equals(

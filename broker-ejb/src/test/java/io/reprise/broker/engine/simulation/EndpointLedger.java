@@ -1,7 +1,5 @@
 package io.reprise.broker.engine.simulation;
 
-import java.util.HashSet;
-import io.reprise.broker.engine.state.Recovery;
 import io.reprise.broker.model.endpoint.AccessType;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointName;
@@ -10,6 +8,7 @@ import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,8 +34,8 @@ final class EndpointLedger {
     /** The copies that have just left, by a replay's failure or the acknowledgement of a voided probe. They may have been delivered before that. */
     final List<ExpectedCopy> withdrawn = new ArrayList<>();
 
-/** The waiting messages of a merging replay that has just failed. That voids a delivery from earlier in the step, which the ledger learns of later. */
-final Set<ExpectedCopy> interrupted = new HashSet<>();
+    /** The waiting messages of a merging replay that has just failed. That voids a delivery from earlier in the step, which the ledger learns of later. */
+    final Set<ExpectedCopy> interrupted = new HashSet<>();
 
     final List<ConsumedSelection.Ack> acks = new ArrayList<>();
 

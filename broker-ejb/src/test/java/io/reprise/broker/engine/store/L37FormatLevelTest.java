@@ -115,6 +115,8 @@ class L37FormatLevelTest {
     @Test
     void aStandbyFinalizesWhenItBecomesTheActiveServer() throws SQLException {
         createAt(30, 6);
+        // This release's engine plays the previous one, and needs the columns of its own entities.
+        server.execute("ALTER TABLE " + schema + ".checkpoint ADD trimmed_through_time BIGINT NOT NULL DEFAULT 0");
         ThreadPools pools = new ThreadPools(Thread::new);
         EngineBroker active = EngineBroker.open(
                 () -> connect(UpgradePolicy.HOLD),

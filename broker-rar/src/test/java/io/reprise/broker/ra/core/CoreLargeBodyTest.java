@@ -10,6 +10,7 @@ import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.replay.ReplayBacklog;
 import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
@@ -67,7 +68,8 @@ final class CoreLargeBodyTest extends CoreFixture {
                         MANAGEMENT,
                         EndpointKind.QUEUE,
                         "orders",
-                        new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 0));
+                        new ReplayRequest(new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), 0)
+                                .with(ReplayBacklog.DISCARD));
         put("next");
 
         assertWholeOnceDeleted(large);

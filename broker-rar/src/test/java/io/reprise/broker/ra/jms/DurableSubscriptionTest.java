@@ -45,7 +45,7 @@ class DurableSubscriptionTest extends ClientFixture {
             Topic replayed = context.createTopic("news?replayId=x&replayFrom=" + from);
 
             assertThatThrownBy(() -> context.createDurableConsumer(replayed, "s"))
-                    .hasMessageContaining("replay of");
+                    .hasMessageContainingAll("replayFrom=" + from, "allowed: ");
             assertThat(vpn.topicEndpoint("late.s")).isNull();
 
             context.createDurableConsumer(context.createTopic("old"), "s").close();

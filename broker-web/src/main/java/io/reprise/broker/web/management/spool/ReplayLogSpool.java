@@ -1,6 +1,5 @@
 package io.reprise.broker.web.management.spool;
 
-import java.util.function.Supplier;
 import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.management.ReplayLogName;
 import io.reprise.broker.model.management.ReplayLogSettings;
@@ -17,6 +16,7 @@ import io.reprise.broker.web.semp.Row;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The configuration of the replay log. A VPN has at most one. */
