@@ -51,7 +51,7 @@ class DurableSubscriptionTest extends ClientFixture {
             context.createDurableConsumer(context.createTopic("old"), "s").close();
             context.createProducer().send(context.createTopic("old"), "kept");
             assertThatThrownBy(() -> context.createDurableConsumer(replayed, "s"))
-                    .hasMessageContaining("replay of");
+                    .hasMessageContaining("replayFrom=" + from);
             assertThat(context.createDurableConsumer(context.createTopic("old"), "s")
                             .receiveBody(String.class, TIMEOUT_MILLIS))
                     .isEqualTo("kept");
