@@ -135,7 +135,7 @@ class FindMessageIT {
 
     private static void keepHistory(String vpn, int quotaMb) {
         assertThat(Api.as("admin")
-                        .json("PUT", VPNS + vpn, "{'maxMsgHistoryUsage':" + quotaMb + "}")
+                        .json("PUT", VPNS + vpn, "{'closed':false,'maxMsgHistoryUsage':" + quotaMb + "}")
                         .status())
                 .isEqualTo(200);
     }

@@ -18,7 +18,7 @@ class DefinitionsIT extends ManagementSuite {
     private static final String VPN = "SEMP/v2/config/msgVpns/defined";
     private static final String DEFINITIONS = VPN + "/definitions";
     private static final String SAMPLE_DEFINITIONS =
-            "{'definitionsVersion':1,'msgVpns':[{'msgVpnName':'defined','maxMsgSpoolUsage':50,"
+            "{'definitionsVersion':1,'msgVpns':[{'msgVpnName':'defined','closed':false,'maxMsgSpoolUsage':50,"
                     + "'queues':[{'queueName':'a/b','deadMsgQueue':'z','egressEnabled':true,'ingressEnabled':true,"
                     + "'subscriptions':[{'subscriptionTopic':'a/>'}]},{'queueName':'z'}],"
                     + "'topicEndpoints':[{'topicEndpointName':'te','subscriptions':[{'subscriptionTopic':'t'}]}],"

@@ -48,7 +48,7 @@ class GeneratedClientIT extends ManagementSuite {
 
     @BeforeEach
     void createVpn() throws ApiException {
-        config.createMsgVpn(new MsgVpn().msgVpnName(VPN), null);
+        config.createMsgVpn(new MsgVpn().msgVpnName(VPN).closed(false), null);
     }
 
     @AfterEach

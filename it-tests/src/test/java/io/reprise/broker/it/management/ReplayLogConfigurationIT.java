@@ -30,7 +30,7 @@ class ReplayLogConfigurationIT extends ManagementSuite {
     /** Uses a separate VPN, because a VPN has only one replay log. */
     @BeforeEach
     void makeVpnWithLog() {
-        ok(as("admin").json("PUT", "SEMP/v2/config/" + VPN, "{}"));
+        ok(as("admin").json("PUT", "SEMP/v2/config/" + VPN, "{'closed':false}"));
         ok(as("admin").json("PUT", QUEUE, "{'ingressEnabled':true}"));
         ok(as("admin").json("POST", QUEUE + "/subscriptions", "{'subscriptionTopic':'orders/>'}"));
         ok(as("admin")
