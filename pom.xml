@@ -842,7 +842,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- All stages in their long form, with random seeds: docs/campaigns.md -->
+      <!-- All stages in their long form, with random seeds: docs/design/campaigns.md -->
       <id>campaign</id>
       <properties>
         <keycloak.phase>pre-integration-test</keycloak.phase>
@@ -893,7 +893,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Adds what a Maven repository needs: docs/releasing.md -->
+      <!-- Adds what a Maven repository needs: docs/design/releasing.md -->
       <id>release</id>
       <modules>
         <module>broker-ear/bom</module>

@@ -15,7 +15,7 @@
   <description>The engine: decisions, store, and the EJB singletons that wire them.</description>
 
   <properties>
-    <!-- The short form of a long run, see docs/campaigns.md -->
+    <!-- The short form of a long run, see docs/design/campaigns.md -->
     <campaign.access>100</campaign.access>
     <campaign.link.faults>4</campaign.link.faults>
     <campaign.redelivery>2000</campaign.redelivery>
@@ -126,7 +126,7 @@
 
   <profiles>
     <profile>
-      <!-- mvn -Pcampaign verify: see docs/campaigns.md -->
+      <!-- mvn -Pcampaign verify: see docs/design/campaigns.md -->
       <id>campaign</id>
       <properties>
         <campaign.access>3000</campaign.access>
@@ -139,7 +139,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- -Dcampaign.mariadb=/usr: the store's tests once more, on an installed MariaDB; see docs/campaigns.md -->
+      <!-- -Dcampaign.mariadb=/usr: the store's tests once more, on an installed MariaDB; see docs/design/campaigns.md -->
       <id>campaign-mariadb</id>
       <activation>
         <property>

@@ -30,7 +30,7 @@
     <version.mysql.driver>8.4.0</version.mysql.driver>
     <!-- The newest major version of MariaDB's driver that the installer accepts -->
     <version.mariadb.newestDriver>4.0.0</version.mariadb.newestDriver>
-    <!-- The short forms of the long runs, see docs/campaigns.md -->
+    <!-- The short forms of the long runs, see docs/design/campaigns.md -->
     <campaign.rounds>3</campaign.rounds>
     <campaign.messages>1000</campaign.messages>
     <campaign.backlog>50000</campaign.backlog>
@@ -389,7 +389,7 @@
 
   <profiles>
     <profile>
-      <!-- mvn -Pcampaign verify: see docs/campaigns.md -->
+      <!-- mvn -Pcampaign verify: see docs/design/campaigns.md -->
       <id>campaign</id>
       <properties>
         <campaign.rounds>30</campaign.rounds>

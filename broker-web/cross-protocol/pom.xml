@@ -17,7 +17,7 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- The short form of a long run, see docs/campaigns.md -->
+    <!-- The short form of a long run, see docs/design/campaigns.md -->
     <campaign.adapters>10</campaign.adapters>
   </properties>
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Audited traces that do not depend on chance; see docs/campaigns.md. */
+/** Audited traces that do not depend on chance; see docs/design/campaigns.md. */
 class ChangeSimulationTest {
     private int lastNumber;
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** See docs/campaigns.md. */
+/** See docs/design/campaigns.md. */
 class SimulationTest {
     private static final int SINGLE_RUNS = Samples.of(100);
     private static final int CLUSTER_RUNS = Samples.of(5);

@@ -5,7 +5,7 @@ import io.reprise.broker.model.testing.Seeds;
 import java.util.Locale;
 
 /**
- * The tables of docs/campaigns.md. A campaign reports here after its last assertion. Its rows are printed, and with
+ * The tables of docs/design/campaigns.md. A campaign reports here after its last assertion. Its rows are printed, and with
  * {@code -Pcampaign -Dreprise.docs=write} they also replace its earlier rows on the page.
  */
 public final class CampaignPage {
@@ -27,7 +27,7 @@ public final class CampaignPage {
     public static void report(MarkdownTable rows) {
         System.out.print(rows);
         if (Boolean.getBoolean("campaign.longForm")) {
-            CheckedInDocument.named("campaigns.md").updateIfWriting(rows::mergeInto);
+            CheckedInDocument.named("design/campaigns.md").updateIfWriting(rows::mergeInto);
         }
     }
 

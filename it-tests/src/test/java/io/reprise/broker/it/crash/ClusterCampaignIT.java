@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** One-phase and two-phase beans on two nodes and three Galera members, through a series of faults. See docs/campaigns.md. */
+/** One-phase and two-phase beans on two nodes and three Galera members, through a series of faults. See docs/design/campaigns.md. */
 @Tag("campaign")
 class ClusterCampaignIT {
     private static final Duration MAX_PAUSE = Duration.ofSeconds(10);

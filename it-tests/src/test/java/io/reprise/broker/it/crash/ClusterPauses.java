@@ -11,7 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The pauses that the faults of a cluster campaign caused, as docs/campaigns.md reports them. */
+/** The pauses that the faults of a cluster campaign caused, as docs/design/campaigns.md reports them. */
 final class ClusterPauses {
     private final List<Pause> pauses = new ArrayList<>();
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Runs the load of {@link CrashIT} on a shared datasource. Each round kills the database and then the server. Every kill
- * directly follows interrupted commits, so it may find them unresolved. See docs/campaigns.md.
+ * directly follows interrupted commits, so it may find them unresolved. See docs/design/campaigns.md.
  */
 class SharedCrashIT {
     private static final List<Fault> CUTS = List.of(Fault.CUT_BEFORE, Fault.CUT_AFTER, Fault.CUT_WHILE);
