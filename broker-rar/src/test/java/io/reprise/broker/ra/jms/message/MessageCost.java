@@ -11,7 +11,7 @@ import jakarta.jms.TextMessage;
 import org.apache.qpid.jms.message.JmsTextMessage;
 
 /**
- * Measures the time and heap allocation per message in the Jakarta Messaging layer. The results are in docs/adr/0002.
+ * Measures the time and heap allocation per message in the Jakarta Messaging layer. ADR 2 rests on these costs.
  * Run it from the module's test class path.
  */
 @SuppressWarnings("SystemOut")
