@@ -31,8 +31,17 @@ import java.util.stream.Stream;
 
 /**
  * Checks that a confirmed message reaches its endpoints, and leaves one only for a cause that the manual names and a dry run predicted.
- * Unlike the {@link Ledger}, it does not predict what the broker does, so it holds under any configuration. It reads each commit, demands
- * a cause for each removal, and compares what remains with the broker's listings.
+ * Unlike the {@link Ledger}, it does not predict what the broker does, so it holds under any configuration. It reads each commit, demands a
+ * cause for each removal, and compares what remains with the broker's listings. The audited traces also check these rules:
+ *
+ * <ul>
+ *   <li>An erasure completes through any faults. Its messages are then on no endpoint and in no row.
+ *   <li>A drain adds each message once, in order and to one endpoint, even if the owner crashes within its commit.
+ *   <li>A subscription keeps its latest subscriber's text until its topic or selector changes.
+ *   <li>No new message passes the staged ones of a hold. They arrive in order when it is released, or are deleted with their endpoint.
+ *   <li>A paused endpoint delivers nothing, and delivers again afterwards unless it was disabled before.
+ *   <li>A pause waits for its endpoint's unfinished commits, also while their server cannot be asked, and not for those of other endpoints.
+ * </ul>
  */
 final class Audit implements Invariant {
     final AuditedConsumers consumers = new AuditedConsumers();

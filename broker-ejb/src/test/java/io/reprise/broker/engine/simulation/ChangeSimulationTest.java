@@ -23,7 +23,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Audited traces that do not depend on chance; see docs/design/campaigns.md. */
+/**
+ * Audited traces that do not depend on chance. They change every attribute during a replay to a full endpoint, with a transaction prepared.
+ * A new flag or choice is included automatically. Any other new attribute fails the tests until {@link ConfigurationChanges} has sample
+ * values for it.
+ */
 class ChangeSimulationTest {
     private int lastNumber;
 

@@ -26,7 +26,27 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** See docs/design/campaigns.md. */
+/**
+ * Runs <em>traces</em>, which are lists of random steps, on the real engine with an in-memory store and a settable clock, alone and on
+ * three nodes. docs/design/FAULT-TESTS.md says how to repeat a failure, and what is not checked. There are four kinds of trace:
+ *
+ * <ul>
+ *   <li><b>Ledger</b> traces are compared with a {@link Ledger}, which predicts the broker's state. They mix endpoint settings, diverts,
+ *       four kinds of consumer, remote connections, XA, slots, replays, live subscribers, access changes, handovers and crashes, also
+ *       within a commit. After each step, the guarantees of the manual and their alarms must hold.
+ *   <li><b>Audited</b> traces change any setting after any step, and create and delete objects. The {@link Audit} reads each commit. The
+ *       broker must apply a change or refuse it whole, a prepared transaction must still commit, and no message may be stuck at the end.
+ *   <li><b>Outage</b> traces stop and start the service behind a bean, with poison messages, prepared transactions and restarts. They check
+ *       the pace, counts and order of probes, that a pause survives a restart, and that it ends.
+ *   <li><b>Neighbour</b> traces flood two queues until a quota or the heap's limit refuses them. After each step, a small queue must still
+ *       accept, deliver and dead-letter. At the end, an overfilled durable subscription must miss no confirmed message, an MQTT queue that
+ *       misses one must be recorded as ended, and the flooded queues must drain.
+ * </ul>
+ *
+ * <p>A clean failure is not enough. Waiting consumers must get what they may receive, and untried messages and due retries must take turns.
+ * A replay whose consumer keeps up must complete, unless an operator or the log's whole quota has forced a trim up to its position. A live
+ * subscriber that reads faster than its subjects change must reach the live messages.
+ */
 class SimulationTest {
     private static final int SINGLE_RUNS = Samples.of(100);
     private static final int CLUSTER_RUNS = Samples.of(5);

@@ -53,6 +53,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/**
+ * Runs the store on three Galera members, and kills, freezes and cuts off the one in use. Each epoch must have one owner, no entry may be
+ * lost, and an unsafe member must be refused.
+ */
 @NullMarked
 @Tag("system")
 class GaleraStoreTest {

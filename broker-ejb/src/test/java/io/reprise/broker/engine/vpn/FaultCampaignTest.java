@@ -24,7 +24,19 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A seeded sequence of faults against an active and a standby broker under load; see docs/design/FAULT-TESTS.md. */
+/**
+ * A seeded sequence of faults against an active and a standby engine, in separate JVMs on one MariaDB. Two publishers fill a queue. A
+ * transaction moves each message to a second queue, every third time in two phases, and a consumer drains that queue. One body in a hundred
+ * is large enough to be stored in chunks.
+ *
+ * <p>The faults kill or freeze the active broker or the database, cut connections, drop traffic, make the database read-only, and fail
+ * inserts by a trigger. The seed fixes their order and length, but not the timing of threads. Ten messages must be confirmed and ten
+ * acknowledged before the next fault.
+ *
+ * <p>A ledger records every send, delivery and acknowledgement with its outcome, and compares each received body with the one that was
+ * sent. At the end both brokers are killed, and a third drains the queues. No confirmed message may be missing, no rejected one may arrive,
+ * and none may be stored, forwarded or acknowledged twice.
+ */
 @NullMarked
 class FaultCampaignTest {
     private static final int FAULTS = Integer.getInteger("campaign.faults", 500);

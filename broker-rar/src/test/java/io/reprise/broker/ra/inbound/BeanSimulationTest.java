@@ -42,8 +42,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A bean that runs ahead drains a queue in a cluster of three, through random faults. The seed fixes its settings and the faults, but not the
- * timing. See docs/design/FAULT-TESTS.md.
+ * A bean with random settings runs ahead of its commits [ADR 57] through pauses, slow and refused commits, takeovers and failovers. The
+ * adapter's sessions run on real threads, with the real transaction manager, in an in-memory cluster of three. Afterwards:
+ *
+ * <ul>
+ *   <li>The bean has had every message, and never more than {@code maxSession} at once. Without a fault, it has had none twice.
+ *   <li>Each transaction's send is stored once.
+ *   <li>One session, and each group, has ended in order, however many messages were repeated.
+ * </ul>
+ *
+ * <p>The seed fixes the bean's settings and the faults, but not the timing.
  */
 @Tag("slow")
 @Tag("no-linked-rerun")

@@ -41,8 +41,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A sender inserts rows and sends messages in a cluster of three, while faults hit each step of its {@link OverlappedCommit}. The seed
- * fixes the transactions and the faults, but not the timing. See docs/design/FAULT-TESTS.md.
+ * A sender inserts a row and sends a message in each XA transaction, in either order, with the real transaction manager and an in-memory
+ * cluster of three. Faults hit each step of its {@link OverlappedCommit}: they refuse or lose an entry, lose its answer, or replace the
+ * owner. In most transactions the broker can store nothing until then, so the sender's resource votes for a prepare that is not yet
+ * durable. After each transaction and its recovery:
+ *
+ * <ul>
+ *   <li>The row and the message both exist if the commit returned, and neither exists if it was rolled back. Nothing is in doubt.
+ *   <li>The broker has not committed before the database.
+ *   <li>The transaction has committed if there was no fault before the decision, and the database agreed.
+ * </ul>
+ *
+ * <p>The seed fixes the transactions and the faults, but not the timing.
  */
 @Tag("slow")
 @Tag("no-linked-rerun")

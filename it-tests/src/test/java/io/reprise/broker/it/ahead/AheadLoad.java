@@ -34,6 +34,9 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
  *   <li>The test stalls the broker's database, and calls {@link #runAhead}.
  *   <li>The test injects its fault, repairs it, and calls {@link #checkAfterFault} or {@link #checkNothingRepeated}.
  * </ol>
+ *
+ * <p>No message may then be missing, the relay must have sent each once, and a single session must have kept its order. A fault may repeat no more
+ * than the manual's bound, and a suspension or stop nothing. No message may be counted without a call, and a call that began before the stall must be.
  */
 public final class AheadLoad {
 

@@ -20,7 +20,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Upgrades two nodes of the previous release's real EAR, which all protocols have used. */
+/**
+ * Upgrades two nodes of the previous release's real EAR, which all protocols have used. The new node must name the old one, and leave the
+ * schema unchanged until that one stops. Beans, a core client, an MQTT session and a running replay must get each message once, and all but
+ * the concurrent XA bean in order. An old restore point must recover, and the previous release must refuse the database.
+ */
 @Tag("system")
 @Tag("smoke")
 @Tag(CampaignPage.LONG_FORM)

@@ -14,7 +14,24 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** One-phase and two-phase beans on two nodes and three Galera members, through a series of faults. See docs/design/campaigns.md. */
+/**
+ * Runs the publishers and beans of {@link CrashIT} on two nodes and three Galera members, through a series of faults.
+ * docs/design/campaigns.md has the results.
+ *
+ * <ul>
+ *   <li>With XA, the beans write their rows to a separate MariaDB that has no faults. With shared transactions, they write to Galera
+ *       through a non-XA datasource, which has a {@code socketTimeout} of 5 s and the settings of docs/galera.md.
+ *   <li>A queue without consumers holds a large backlog, which each new owner must recover. Another bean slowly consumes a replay.
+ *   <li>A bean without a database relays a third of the messages in one-phase commits. No send that was reported as rolled back may arrive.
+ *   <li>Before each fault, a bean's transaction is suspended: all branches are prepared, and the decision to commit is about to be logged
+ *       or just logged.
+ *   <li>A fault is repaired only after the rest of the cluster serves again. A member returns only once both others would accept it. If
+ *       only one does, all three can lose their quorum for some seconds.
+ * </ul>
+ *
+ * <p>At the end, each confirmed, forwarded and replayed message must have exactly one row, and the backlog its depth. The broker, the
+ * application's database and both transaction logs must have nothing in doubt. Delivery counts are not checked.
+ */
 @Tag("campaign")
 class ClusterCampaignIT {
     private static final Duration MAX_PAUSE = Duration.ofSeconds(10);

@@ -12,7 +12,10 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The short form of {@link ClusterCampaignIT}. */
+/**
+ * The short form of {@link ClusterCampaignIT}, with one kill of the owner. That also hits beans that run ahead on both nodes, and checks
+ * their delivery counts.
+ */
 @Tag("system")
 @Tag("smoke")
 class ClusterFailoverIT {

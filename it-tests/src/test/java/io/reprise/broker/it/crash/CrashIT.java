@@ -21,8 +21,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Kills the server or the database under load. The load has 8 publishers, and two beans with 15 and 5 sessions that
- * write to an XA datasource and forward messages. Every third kill also hits the beans of an {@link AheadLoad}, which are then at their bounds.
+ * Kills the server or the broker's database under load. Six publishers send single messages, and two send transactions of ten. Four of the
+ * six also insert a row in the same XA transaction. A bean with 15 sessions inserts a row for each message, and forwards a third of them to
+ * a bean with 5.
+ *
+ * <p>Before the server is killed, a third XA resource blocks seven transactions, one at each step of the two phases. The senders that
+ * insert a row are blocked in each {@link SenderPosition}. Every third kill also hits the beans of an {@link AheadLoad}, which are then at
+ * their bounds. After recovery:
+ *
+ * <ul>
+ *   <li>Every confirmed message has exactly one row. One in seven uses a non-XA last resource, where a repeated row is allowed and
+ *       reported.
+ *   <li>Transactions are atomic, a sender's row exists exactly if its message arrived, and nothing is in doubt.
+ *   <li>Each {@code JMSXDeliveryCount} matches the deliveries that the bean saw, within the exceptions that the manual names.
+ * </ul>
  */
 @Tag("system")
 @Tag("smoke")

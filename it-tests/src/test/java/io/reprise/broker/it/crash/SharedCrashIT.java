@@ -27,8 +27,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Runs the load of {@link CrashIT} on a shared datasource. Each round kills the database and then the server. Every kill
- * directly follows interrupted commits, so it may find them unresolved. See docs/design/campaigns.md.
+ * Runs the load of {@link CrashIT} on a shared datasource. Each round kills MariaDB twice and the server once. Just before each kill, a
+ * proxy cuts twelve of the beans' commits: before the request, during it, or before the reply. The kill may therefore find them unresolved.
+ * No row may be missing or repeated. Delivery counts are not checked.
  */
 class SharedCrashIT {
     private static final List<Fault> CUTS = List.of(Fault.CUT_BEFORE, Fault.CUT_AFTER, Fault.CUT_WHILE);

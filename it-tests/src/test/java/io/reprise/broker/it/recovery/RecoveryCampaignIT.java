@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Restores and rolls forward 50 backups of each bean on two nodes, with crashes and failovers between backup and restore. */
+/**
+ * Restores and rolls forward 50 backups of each bean on two nodes, with crashes and failovers between backup and restore. Each time, the
+ * tables of the shared and the XA bean must equal one that was never restored.
+ */
 @Tag("campaign")
 @Timeout(1_800)
 class RecoveryCampaignIT {

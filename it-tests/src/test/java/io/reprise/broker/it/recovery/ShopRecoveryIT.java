@@ -14,7 +14,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A recovery gives the shop the same tables and receipts. */
+/**
+ * A recovery gives the shop the same tables and receipts. Its beans have 15 sessions, retries, priorities and delays, and update three rows
+ * by {@code x = (3x + n) mod p}, so the result depends on the order. The campaign backs up and recovers at random moments on two nodes. It
+ * kills the owner before a recovery and during a redo, and hands the VPN over during a restore and a redo, each with and without
+ * {@code --batch}.
+ */
 class ShopRecoveryIT {
 
     private static final int CAMPAIGN_ROUNDS = 15;

@@ -30,7 +30,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of docs/migrating.md under load: a move, a move back and a second move, with kills during the drains. */
+/**
+ * Runs the commands of docs/migrating.md under load: a move, a move back and a second move, with kills during the drains. On queues and
+ * durable subscriptions, each message of every body type must arrive once, in order and unchanged.
+ */
 @Tag("system")
 class MoveLedgerIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -19,7 +19,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The shop gets 1,000 orders while its mail service stalls and goes down, and MariaDB restarts. Nobody intervenes. */
+/**
+ * The shop gets 1,000 orders while its mail service stalls and goes down, and MariaDB restarts. Nobody intervenes. Five orders are poison,
+ * so there must be 995 complete orders, and five dead letters with their causes. The server may be unready only while MariaDB is down.
+ */
 @Tag("system")
 class ShopOutageIT {
     private static final int SESSIONS = 15;

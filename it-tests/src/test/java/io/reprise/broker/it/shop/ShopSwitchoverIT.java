@@ -20,7 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The shop takes orders while its primary and replica change places behind HAProxy, and open connections stay. */
+/**
+ * The shop takes orders while its primary and replica change places behind HAProxy, and open connections stay. Each order must be processed
+ * once, no attempt may be counted, and replication must still work.
+ */
 @Timeout(900)
 class ShopSwitchoverIT {
     private static final int ORDERS_PER_SWITCHOVER = 30;

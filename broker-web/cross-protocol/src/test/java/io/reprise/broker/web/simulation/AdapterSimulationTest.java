@@ -27,7 +27,22 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs rounds on a single server and on a cluster of two at the same time, because each spends much of its time waiting. */
+/**
+ * Looks for messages that are lost between an application and the engine while something changes. It runs the engine, the listeners and the
+ * web module in one JVM on MariaDB. A <em>round</em> takes a few seconds on a new VPN, in which all of these act at once:
+ *
+ * <ul>
+ *   <li>Ten clients send and receive on queues, durable subscriptions and MQTT sessions, the remote ones through a proxy each. Each
+ *       connection draws its node, windows, reconnection and acknowledgement mode, including transactions and XA.
+ *   <li>The operator changes attributes, subscriptions and diverts. It also fills and recreates queues, moves and deletes messages, trims
+ *       the log, and starts replays after a dry run.
+ *   <li>The faults drop traffic and cut the connections of a client or of the database, cut the link, hand the VPN over, and restart or
+ *       crash a node. The short run stops no node.
+ * </ul>
+ *
+ * <p>The clients must then drain every endpoint, and the {@link Audit} checks the result. Rounds run on a single server and on a cluster of
+ * two at the same time, because each spends much of its time waiting. docs/design/FAULT-TESTS.md has the options.
+ */
 @Tag("system")
 @Tag(CampaignPage.LONG_FORM)
 class AdapterSimulationTest {

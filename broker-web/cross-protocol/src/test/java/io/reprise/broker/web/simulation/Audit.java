@@ -19,7 +19,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Compares what the clients were told with the broker's history of each message, after the endpoints were drained. */
+/**
+ * Compares what the clients were told with the broker's history of each message, after the endpoints were drained.
+ *
+ * <ul>
+ *   <li>A confirmed send is stored intact and reaches its endpoints. A refused one is not stored, and a transaction is all or nothing.
+ *   <li>A message is stored twice only if its client may have resent it without duplicate detection. It is not consumed again after a
+ *       confirmed acknowledgement, unless a replay interrupted its delivery.
+ *   <li>A stored acknowledgement comes from an application that has the message, apart from the window that a crash leaves.
+ *   <li>Every other removal has a cause that the settings, a consumer or the operator gave.
+ *   <li>A replay delivers at least what its dry run matched, and discards no more of the earlier messages than that predicted.
+ * </ul>
+ */
 final class Audit {
     private static final Set<Type> ARRIVALS = Set.of(Type.QUEUED, Type.REPLAYED, Type.COPIED);
 
