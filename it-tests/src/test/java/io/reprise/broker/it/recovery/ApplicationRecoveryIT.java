@@ -381,19 +381,17 @@ class ApplicationRecoveryIT {
         cli.run("message erase --yes --selector", "forgotten = 'yes'").ok();
         cli.run("recover holes --queue holes --pause --yes").ok();
 
-        CompletableFuture<String> recovery = CompletableFuture.supplyAsync(
-                () -> cli.run("recover holes --queue holes --restored --yes").failed(1));
+        CompletableFuture<Cli.Result> recovery =
+                CompletableFuture.supplyAsync(() -> cli.run("recover holes --queue holes --restored --yes"));
         Awaitility.await()
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> recovery.isDone()
                         || cli.run("queue show --json holes").ok().contains("\"egressEnabled\":true"));
 
         assertThat(cli.run("consume holes --count 1").ok()).isEqualTo("kept\n");
-        assertThat(recovery)
-                .succeedsWithin(Duration.ofMinutes(1))
-                .asString()
-                .containsPattern("holes +1 +0 +1")
-                .doesNotContain("Redid");
+        assertThat(recovery).succeedsWithin(Duration.ofMinutes(1));
+        assertThat(recovery.join().failed(1)).contains("Erased messages of queue 'holes' cannot be redone: 1.");
+        assertThat(recovery.join().out()).containsPattern("holes +1 +0 +1").doesNotContain("Redid");
     }
 
     @Test
