@@ -3,7 +3,7 @@ package io.reprise.broker.engine.deliver;
 import io.reprise.broker.engine.deliver.read.MessageReader;
 import io.reprise.broker.engine.deliver.state.UnappliedSends;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
-import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
@@ -44,5 +44,5 @@ public record DispatchContext(
         BooleanSupplier mayPresent,
         Duration maxFailurePause,
         UnappliedSends sends,
-        BiPredicate<EndpointConfig, Message> endpointSelectors,
+        BiPredicate<EndpointConfig, ArrivedMessage> endpointSelectors,
         DispatchParts parts) {}

@@ -11,6 +11,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import java.util.Collection;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -65,11 +66,11 @@ record SelectiveClaim(EndpointDispatch dispatch, EngineSession session, Selector
         SelectorInput input = read(step);
         SessionDispatcher.MatchInputs inputs = dispatch.sessionDispatcher().matchInputs(step.msgId());
         if (input != null && inputs.selectors().useIdIndex()) {
-            dispatch.sessionDispatcher().index(step.msgId(), input.message());
+            dispatch.sessionDispatcher().index(step.msgId(), input.arrived().message());
         }
         Collection<SelectorScan> matching = input == null
                 ? inputs.selectors().all()
-                : inputs.selectors().index().matching(input.message(), inputs.attempts() + 1, input.deadLetter());
+                : inputs.selectors().index().matching(input.arrived(), inputs.attempts() + 1, input.deadLetter());
         dispatch.sessionDispatcher().route(session, step, inputs, matching);
         return matching.contains(scan);
     }
@@ -81,20 +82,21 @@ record SelectiveClaim(EndpointDispatch dispatch, EngineSession session, Selector
         }
         SelectorInput input = read(step);
         if (input != null && scan.usesIndex()) {
-            dispatch.sessionDispatcher().index(step.msgId(), input.message());
+            dispatch.sessionDispatcher().index(step.msgId(), input.arrived().message());
         }
-        return input == null || scan.selector().matches(input.message(), attempts + 1, input.deadLetter());
+        return input == null || scan.selector().matches(input.arrived(), attempts + 1, input.deadLetter());
     }
 
     /** Tests a message out of turn, without moving the scan. */
     boolean matches(long msgId) {
         SelectorInput input = read(new Step(Action.TEST, Message.DEFAULT_PRIORITY, msgId));
         return input != null
-                && scan.selector().matches(input.message(), dispatch.attempts(msgId) + 1, input.deadLetter());
+                && scan.selector().matches(input.arrived(), dispatch.attempts(msgId) + 1, input.deadLetter());
     }
 
     /** The data that a selector is evaluated on. */
-    private record SelectorInput(Message message, @Nullable DeadLetter deadLetter) {}
+    private record SelectorInput(
+            ArrivedMessage arrived, @Nullable DeadLetter deadLetter) {}
 
     /**
      * Returns null if the message is gone or corrupt. It then counts as a match, so that the session that claims it

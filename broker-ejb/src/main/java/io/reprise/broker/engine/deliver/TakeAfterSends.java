@@ -6,6 +6,7 @@ import io.reprise.broker.engine.log.KeyDigest;
 import io.reprise.broker.engine.log.MessageKeys;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import io.reprise.broker.model.spi.consumer.DueSends;
 import java.util.List;
 import java.util.function.Supplier;
@@ -78,11 +79,10 @@ record TakeAfterSends(EngineSession session, DueSends due, Supplier<@Nullable En
 
     private boolean isWanted(Message sent) {
         SelectorScan scan = session.flow().scan();
-        return sent.deliveryTimeMillis() <= session.context().clock().millis()
-                && session.context().endpointSelectors().test(session.dispatch().config(), sent)
-                && (scan == null
-                        || scan.selector()
-                                .matches(
-                                        sent.arrivedAt(session.context().clock().millis()), 1));
+        ArrivedMessage arrived =
+                new ArrivedMessage(sent, session.context().clock().millis());
+        return sent.deliveryTimeMillis() <= arrived.arrivalMillis()
+                && session.context().endpointSelectors().test(session.dispatch().config(), arrived)
+                && (scan == null || scan.selector().matches(arrived, 1));
     }
 }

@@ -5,9 +5,9 @@ import io.reprise.broker.engine.match.RoutingTable;
 import io.reprise.broker.engine.object.ObjectDirectory;
 import io.reprise.broker.engine.object.ObjectLookup;
 import io.reprise.broker.engine.selector.Selector;
-import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.object.DivertAttributes;
 import io.reprise.broker.model.object.ObjectKind;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,7 +32,7 @@ public final class Diverts {
     private final Map<TopicName, List<Divert>> bySource = new HashMap<>();
 
     private record Divert(TopicName target, @Nullable Selector selector, boolean exclusive, long sinceMillis) {
-        boolean selects(Message message) {
+        boolean selects(ArrivedMessage message) {
             return selector == null || selector.matches(message, 1);
         }
     }
@@ -80,7 +80,7 @@ public final class Diverts {
      * Returns the topics whose endpoints receive a message that is sent to {@code topic}. A divert is skipped if it leads back to a
      * topic that the message came through, or to a queue that does not exist, so the result is never empty.
      */
-    public Set<TopicName> destinations(TopicName topic, Message message, RoutingTable routing) {
+    public Set<TopicName> destinations(TopicName topic, ArrivedMessage message, RoutingTable routing) {
         return destinations(topic, divert -> divert.selects(message), routing);
     }
 
@@ -102,7 +102,7 @@ public final class Diverts {
     }
 
     /** Like {@link #destinations}, by the diverts that existed at a time. All their targets count as existing. */
-    public Set<TopicName> destinationsAt(long timeMillis, TopicName topic, Message message) {
+    public Set<TopicName> destinationsAt(long timeMillis, TopicName topic, ArrivedMessage message) {
         return walk(topic, divert -> divert.sinceMillis() <= timeMillis && divert.selects(message));
     }
 

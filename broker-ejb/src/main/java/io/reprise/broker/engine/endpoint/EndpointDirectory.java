@@ -10,7 +10,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
-import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import io.reprise.broker.model.spi.access.SimilarNames;
 import io.reprise.broker.model.spi.declaration.Declarations;
 import io.reprise.broker.model.store.Vpn;
@@ -156,8 +156,8 @@ public final class EndpointDirectory {
     }
 
     /** Returns the ids of the endpoints that a message is routed to, or null if it is sent to a queue that does not exist. */
-    public long @Nullable [] route(Message message, RoutingTable routing) {
-        TopicName topic = withoutAlias(message.topic());
+    public long @Nullable [] route(ArrivedMessage arrived, RoutingTable routing) {
+        TopicName topic = withoutAlias(arrived.message().topic());
         if (routing.addressesMissingQueue(topic)) {
             return null;
         }
@@ -165,7 +165,7 @@ public final class EndpointDirectory {
         if (!current.startAt(topic)) {
             return routing.match(topic).toArray();
         }
-        return current.destinations(topic, message, routing).stream()
+        return current.destinations(topic, arrived, routing).stream()
                 .flatMapToLong(
                         destination -> LongStream.of(routing.match(destination).toArray()))
                 .distinct()
@@ -174,7 +174,7 @@ public final class EndpointDirectory {
     }
 
     /** Returns whether a newly published message passes the endpoint's selector. */
-    public boolean matchesSelector(EndpointConfig endpoint, Message message) {
+    public boolean matchesSelector(EndpointConfig endpoint, ArrivedMessage message) {
         Selector selector = selectors.get(endpoint.id());
         return selector == null || selector.matches(message, 1);
     }

@@ -10,6 +10,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.selector.SelectorParser;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.HashSet;
@@ -91,18 +92,18 @@ final class Criteria {
         return filter == null || filter.matches(TopicName.of(topic));
     }
 
-    boolean matchesContent(Message message) {
+    boolean matchesContent(ArrivedMessage message) {
         return selector == null || selector.matches(message, 1);
     }
 
     /** See {@link Selector#nearMiss}. */
-    String nearMiss(long msgId, Message message) {
+    String nearMiss(long msgId, ArrivedMessage message) {
         return selector == null ? "" : selector.nearMiss(msgId, message, 1, null);
     }
 
     /** Tests a message that has no id yet. */
-    boolean matches(Message message) {
-        return msgIds.isEmpty() && matchesTopic(message.topic().text()) && matchesContent(message);
+    boolean matches(ArrivedMessage arrived) {
+        return msgIds.isEmpty() && matchesTopic(arrived.message().topic().text()) && matchesContent(arrived);
     }
 
     /** Tests what the message history knows. The selector must match because of the headers, not because the properties are missing. */
@@ -115,10 +116,12 @@ final class Criteria {
                         && !matchesContent(withOnly(topic, HistoryNote.Headers.NONE)));
     }
 
-    private static Message withOnly(String topic, HistoryNote.Headers headers) {
-        return Message.to(TopicName.of(topic))
+    /** The history does not know whether the sender gave a timestamp, so the time of arrival cannot stand for it. */
+    private static ArrivedMessage withOnly(String topic, HistoryNote.Headers headers) {
+        Message message = Message.to(TopicName.of(topic))
                 .messageId(headers.messageId().isEmpty() ? null : headers.messageId())
                 .correlationId(headers.correlationId().isEmpty() ? null : headers.correlationId())
                 .build();
+        return new ArrivedMessage(message, 0);
     }
 }

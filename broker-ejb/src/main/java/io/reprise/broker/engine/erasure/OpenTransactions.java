@@ -1,13 +1,13 @@
 package io.reprise.broker.engine.erasure;
 
 import io.reprise.broker.engine.commit.VpnCore;
+import io.reprise.broker.engine.deliver.read.StoredContent;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.engine.slot.SlotUnit;
 import io.reprise.broker.engine.state.BranchState;
 import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.message.MalformedWireException;
-import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.store.LogEntry;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,8 +62,8 @@ record OpenTransactions(VpnCore core, List<BranchState> branches, Map<Long, Slot
     private boolean mayMatch(Criteria criteria, MessageSlot slot, byte[] body) {
         try {
             return criteria.matchesTopic(slot.topic())
-                    && criteria.matchesContent(MessageCodec.decode(core.reader().content(body, slot))
-                            .arrivedAt(slot.spooledTimeMillis()));
+                    && criteria.matchesContent(
+                            new StoredContent(slot, core.reader().content(body, slot)).forSelector());
         } catch (BrokerException | MalformedWireException unreadable) {
             return true;
         }

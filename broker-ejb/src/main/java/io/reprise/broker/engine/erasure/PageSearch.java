@@ -12,6 +12,7 @@ import io.reprise.broker.model.erasure.ErasurePlace;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import io.reprise.broker.model.store.LogEntry;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -152,9 +153,10 @@ final class PageSearch {
     }
 
     private boolean matchesContent(MessageSlot slot, Message message) {
-        boolean matches = job.criteria.matchesContent(message);
+        ArrivedMessage arrived = new ArrivedMessage(message, slot.spooledTimeMillis());
+        boolean matches = job.criteria.matchesContent(arrived);
         if (!matches && job.nearMiss.isEmpty()) {
-            job.nearMiss = job.criteria.nearMiss(slot.msgId(), message);
+            job.nearMiss = job.criteria.nearMiss(slot.msgId(), arrived);
         }
         return matches;
     }
@@ -184,7 +186,7 @@ final class PageSearch {
         try {
             Message message = contents.read(slot, entry);
             if (message != null) {
-                return condition.test(message.arrivedAt(slot.spooledTimeMillis()));
+                return condition.test(message);
             }
         } catch (BrokerException | MalformedWireException damaged) {
             unreadable += core.entries().isAlive(entry.commitNo()) ? 1 : 0;

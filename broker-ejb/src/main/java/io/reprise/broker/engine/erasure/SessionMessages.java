@@ -7,6 +7,7 @@ import io.reprise.broker.engine.log.EntryCodec;
 import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.session.SessionChange;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import io.reprise.broker.model.spi.mqtt.MessageRecords;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +64,7 @@ record SessionMessages(VpnCore core, Criteria criteria) {
                     sessionId,
                     key,
                     EntryCodec.crc32c(content, 0, content.length),
-                    criteria.matches(MessageCodec.decode(content))));
+                    criteria.matches(new ArrivedMessage(MessageCodec.decode(content), 0))));
         } catch (MalformedWireException notAMessage) {
             return Optional.empty();
         }

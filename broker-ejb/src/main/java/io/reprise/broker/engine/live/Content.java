@@ -7,6 +7,7 @@ import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.SubjectPosition;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import io.reprise.broker.model.spi.memory.MessageMemory;
 import io.reprise.broker.model.spi.memory.SharedBytes;
 import java.util.Arrays;
@@ -187,8 +188,8 @@ final class Content {
     }
 
     /** Returns whether this is a direct message that is in memory and meets the condition. */
-    boolean isDirectAnd(Predicate<Message> condition) {
+    boolean isDirectAnd(Predicate<ArrivedMessage> condition) {
         Message cached = message;
-        return !guaranteed && cached != null && condition.test(cached);
+        return !guaranteed && cached != null && condition.test(new ArrivedMessage(cached, receivedMillis));
     }
 }

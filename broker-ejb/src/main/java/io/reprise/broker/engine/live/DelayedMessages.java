@@ -6,6 +6,7 @@ import io.reprise.broker.engine.log.DelayedSlots;
 import io.reprise.broker.engine.log.Effect;
 import io.reprise.broker.engine.log.MessageSlot;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import io.reprise.broker.model.spi.memory.MessageMemory;
 import io.reprise.broker.model.work.SerialWork;
 import java.util.ArrayList;
@@ -113,8 +114,8 @@ final class DelayedMessages {
         }
     }
 
-    synchronized void eraseDirect(Predicate<Message> erased) {
-        direct.removeIf(waiting -> erased.test(waiting.message()));
+    synchronized void eraseDirect(Predicate<ArrivedMessage> erased) {
+        direct.removeIf(waiting -> erased.test(new ArrivedMessage(waiting.message(), waiting.arrivalMillis())));
         directBytes = direct.stream()
                 .mapToLong(waiting -> MessageMemory.bytes(waiting.message()))
                 .sum();

@@ -1,7 +1,7 @@
 package io.reprise.broker.engine.live;
 
 import io.reprise.broker.engine.log.MessageSlot;
-import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import java.util.Collection;
 import java.util.Set;
 import java.util.function.LongPredicate;
@@ -44,7 +44,7 @@ public final class LiveEraser {
     }
 
     /** Drops the direct messages that wait for their delivery time or for a subscriber. */
-    public void eraseDirect(Predicate<Message> erased) {
+    public void eraseDirect(Predicate<ArrivedMessage> erased) {
         delayed.eraseDirect(erased);
         loop.call(() -> {
             state.eraseBuffered(content -> content.isDirectAnd(erased));

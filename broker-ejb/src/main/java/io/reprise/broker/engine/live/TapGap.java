@@ -3,7 +3,6 @@ package io.reprise.broker.engine.live;
 import static java.util.Objects.requireNonNull;
 
 import io.reprise.broker.model.live.LiveMessageType;
-import io.reprise.broker.model.message.Message;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -58,7 +57,8 @@ final class TapGap implements TapBuffer.Item {
 
     /** Returns false for a direct message that is not retained, because the broker keeps it nowhere. */
     static boolean canFind(Update update) {
-        return update.isGuaranteed() || update.content().isDirectAnd(Message::becomesSnapshot);
+        return update.isGuaranteed()
+                || update.content().isDirectAnd(direct -> direct.message().becomesSnapshot());
     }
 
     void add(Update dropped) {

@@ -14,6 +14,7 @@ import io.reprise.broker.model.delivery.StoredMessage;
 import io.reprise.broker.model.live.Expiry;
 import io.reprise.broker.model.logging.SafeLogger;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import io.reprise.broker.model.spi.BrowsedMessage;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -90,7 +91,7 @@ final class EngineBrowse implements Browse {
     private boolean matchesSelector(BrowsedMessage message) {
         return selector == null
                 || selector.matches(
-                        message.message().arrivedAt(message.spooledTimeMillis()),
+                        new ArrivedMessage(message.message(), message.spooledTimeMillis()),
                         message.deliveryCount(),
                         message.deadLetter().orElse(null));
     }

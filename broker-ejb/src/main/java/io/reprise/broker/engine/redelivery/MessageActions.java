@@ -26,6 +26,7 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageCodec;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -410,7 +411,8 @@ final class MessageActions {
     private boolean matchesSelector(MessageSlot slot, @Nullable Message message, Selector selector) {
         int deliveryCount = dispatch.status(slot.msgId()).attempts() + 1;
         return message != null
-                && selector.matches(message.arrivedAt(slot.spooledTimeMillis()), deliveryCount, slot.deadLetter());
+                && selector.matches(
+                        new ArrivedMessage(message, slot.spooledTimeMillis()), deliveryCount, slot.deadLetter());
     }
 
     private @Nullable Message readMessage(long msgId) {

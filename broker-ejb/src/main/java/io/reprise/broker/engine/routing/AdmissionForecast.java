@@ -11,6 +11,7 @@ import io.reprise.broker.engine.room.BacklogMemory;
 import io.reprise.broker.engine.room.Reserve;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
@@ -78,7 +79,8 @@ final class AdmissionForecast {
     /** The claims are read before the usage. A unit that is applied in between therefore counts twice, and never not at all. */
     private Claim claimSingle(EncodedMessage encoded) {
         OptionalLong version = core.intake().configurationVersion();
-        long[] targets = directory.route(encoded.message(), core.routing());
+        long[] targets = directory.route(
+                new ArrivedMessage(encoded.message(), core.clock().millis()), core.routing());
         long bytes = bytesOf(encoded) * (targets == null ? 1 : Math.max(1, targets.length));
         long addedBytes = claimedBytes.addAndGet(bytes);
         boolean admissible = targets != null
@@ -86,6 +88,7 @@ final class AdmissionForecast {
                 && (targets.length > 0 || !directory.vpn().settings().rejectsUnmatched())
                 && core.store().status().fault().isEmpty()
                 && isOrdinary(encoded)
+                && !mayBeRoutedByArrival(encoded.message())
                 && fitsVpn(addedBytes)
                 && fitsReplayLog(addedBytes)
                 && LongStream.of(targets).allMatch(target -> fitsEndpoint(target, encoded, addedBytes));
@@ -108,6 +111,12 @@ final class AdmissionForecast {
                 && message.largeBody() == null
                 && encoded.upload() == null
                 && encoded.entryBytes() <= core.store().maxRowBytes() / 4;
+    }
+
+    /** Only the committer knows the time of arrival, which a divert's selector reads if the sender gave no timestamp. */
+    private boolean mayBeRoutedByArrival(Message message) {
+        return message.senderTimestampMillis() == 0
+                && directory.diverts().startAt(directory.withoutAlias(message.topic()));
     }
 
     private boolean fitsVpn(long addedBytes) {

@@ -31,6 +31,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import io.reprise.broker.model.spi.BodyStoreSpi;
 import io.reprise.broker.model.spi.BodyUpload;
 import io.reprise.broker.model.spi.SlotLease;
@@ -361,7 +362,7 @@ public final class EngineVpn implements VpnSpi {
     }
 
     @Override
-    public Predicate<Message> selector(String selector) {
+    public Predicate<ArrivedMessage> selector(String selector) {
         if (selector.isBlank()) {
             return message -> true;
         }
@@ -420,8 +421,12 @@ public final class EngineVpn implements VpnSpi {
         }
         UnappliedSends sends = epoch.core().sends();
         if (sends.concernReceives()) {
-            Predicate<Message> selects = selector(selector);
-            sends.dueFor(due, send -> send.isOn(topic::matches) && selects.test(send.message()))
+            Predicate<ArrivedMessage> selects = selector(selector);
+            long nowMillis = epoch.core().clock().millis();
+            sends.dueFor(
+                            due,
+                            send -> send.isOn(topic::matches)
+                                    && selects.test(new ArrivedMessage(send.message(), nowMillis)))
                     .forEach(UnappliedSends.Send::await);
         }
         epoch.live().catchUp();

@@ -2,7 +2,6 @@ package io.reprise.broker.engine.routing;
 
 import io.reprise.broker.engine.deliver.read.MessageReader;
 import io.reprise.broker.engine.deliver.read.StoredContent;
-import io.reprise.broker.model.message.MessageCodec;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -46,10 +45,6 @@ final class LastValueTimes {
     }
 
     private static long sentMillis(@Nullable StoredContent stored) {
-        if (stored == null) {
-            return Long.MIN_VALUE;
-        }
-        long millis = MessageCodec.decode(stored.content()).senderTimestampMillis();
-        return millis == 0 ? stored.slot().spooledTimeMillis() : millis;
+        return stored == null ? Long.MIN_VALUE : stored.forSelector().timestampMillis();
     }
 }

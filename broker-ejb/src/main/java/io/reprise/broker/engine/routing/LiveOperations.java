@@ -14,6 +14,7 @@ import io.reprise.broker.model.management.PromotionPolicy;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.PendingOutcome;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -134,7 +135,8 @@ final class LiveOperations implements LiveStore {
     }
 
     private boolean matchesAnyEndpoint(Message direct) {
-        long[] routed = core.directory().route(direct, core.routing());
+        long[] routed =
+                core.directory().route(new ArrivedMessage(direct, core.clock().millis()), core.routing());
         for (long id : routed == null ? core.routing().match(direct.topic()).toArray() : routed) {
             EndpointConfig endpoint = core.directory().byId(id);
             if (endpoint != null && endpoint.acceptsDirect()) {

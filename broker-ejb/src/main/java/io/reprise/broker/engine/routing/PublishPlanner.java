@@ -38,6 +38,7 @@ import io.reprise.broker.model.message.PublisherStamp;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.session.EndedQueue;
 import io.reprise.broker.model.session.SessionChange;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -280,7 +281,7 @@ final class PublishPlanner {
             Draft draft,
             UnitTotals totals) {
         Message message = encoded.message();
-        long[] targets = directory.route(message.arrivedAt(draft.timeMillis()), routing);
+        long[] targets = directory.route(new ArrivedMessage(message, draft.timeMillis()), routing);
         boolean mayVanish = totals.transacted && message.topic().isTemporaryDestination();
         if (targets == null) {
             return mayVanish
@@ -380,7 +381,7 @@ final class PublishPlanner {
         if (endpoint == null || endpointState == null) {
             return null;
         }
-        if (!directory.matchesSelector(endpoint, encoded.message().arrivedAt(draft.timeMillis()))) {
+        if (!directory.matchesSelector(endpoint, new ArrivedMessage(encoded.message(), draft.timeMillis()))) {
             totals.noteSkip(target, "its selector does not match", draft);
             return null;
         }

@@ -17,6 +17,7 @@ import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitTicket;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import io.reprise.broker.model.spi.transfer.EndpointKey;
 import io.reprise.broker.model.spi.transfer.ImportedMessage;
 import java.util.List;
@@ -96,9 +97,9 @@ public final class Publishing {
         } catch (BrokerException rejectedWhenSubmitted) {
             return () -> {};
         }
-        long[] endpointIds = core.directory().route(message, core.routing());
-        return endpointIds == null
-                        || message.deliveryTimeMillis() > core.clock().millis()
+        long nowMillis = core.clock().millis();
+        long[] endpointIds = core.directory().route(new ArrivedMessage(message, nowMillis), core.routing());
+        return endpointIds == null || message.deliveryTimeMillis() > nowMillis
                 ? () -> {}
                 : core.sends().expect(unit, message, endpointIds);
     }

@@ -5,6 +5,7 @@ import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.PublisherStamp;
 import io.reprise.broker.model.selector.Expression;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import io.reprise.broker.model.spi.artemis.OriginProperties;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -14,11 +15,12 @@ import org.jspecify.annotations.Nullable;
  * properties [JMS 3.1 §3.8.1.1]. A missing field is null, which a selector treats as unknown.
  */
 record MessageFields(
-        Message message, int deliveryCount, @Nullable DeadLetter deadLetter) implements Expression.Fields {
+        ArrivedMessage arrived, int deliveryCount, @Nullable DeadLetter deadLetter) implements Expression.Fields {
     static final String DELIVERY_MODE = "JMS_Reprise_DeliveryMode";
 
     @Override
     public @Nullable Object value(String name) {
+        Message message = arrived.message();
         Object origin = deadLetter == null ? null : OriginProperties.value(name, message.topic(), deadLetter);
         if (origin != null) {
             return origin;
@@ -29,13 +31,13 @@ record MessageFields(
     }
 
     private @Nullable Object reservedField(String name) {
+        Message message = arrived.message();
         return switch (name) {
             case "JMSDeliveryMode" ->
                 message.deliveryMode() == DeliveryMode.PERSISTENT ? "PERSISTENT" : "NON_PERSISTENT";
             case "JMSPriority" -> message.priority();
             case "JMSMessageID" -> message.messageId();
-            // Unknown rather than 1970, unless the caller has supplied the time of arrival.
-            case "JMSTimestamp" -> message.senderTimestampMillis() == 0 ? null : message.senderTimestampMillis();
+            case "JMSTimestamp" -> arrived.timestampMillis() == 0 ? null : arrived.timestampMillis();
             case "JMSCorrelationID" -> message.correlationId();
             case "JMSType" -> message.type();
             case "JMSXDeliveryCount" -> deliveryCount;
@@ -60,7 +62,7 @@ record MessageFields(
     }
 
     private @Nullable Object publisherField(Function<PublisherStamp, Object> getter) {
-        PublisherStamp stamp = message.publisher();
+        PublisherStamp stamp = arrived.message().publisher();
         return stamp == null ? null : getter.apply(stamp);
     }
 }

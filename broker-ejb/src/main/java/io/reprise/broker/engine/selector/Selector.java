@@ -3,10 +3,10 @@ package io.reprise.broker.engine.selector;
 import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorText;
-import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.selector.Equality;
 import io.reprise.broker.model.selector.Expression;
 import io.reprise.broker.model.selector.SelectorParser;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -41,25 +41,25 @@ public final class Selector {
     }
 
     /** Returns whether a message matches. {@code deliveryCount} numbers the next attempt, starting at 1. */
-    public boolean matches(Message message, int deliveryCount) {
+    public boolean matches(ArrivedMessage message, int deliveryCount) {
         return matches(message, deliveryCount, null);
     }
 
-    /** Like {@link #matches(Message, int)}; {@code deadLetter} is null unless the message is one. */
-    public boolean matches(Message message, int deliveryCount, @Nullable DeadLetter deadLetter) {
+    /** Like {@link #matches(ArrivedMessage, int)}; {@code deadLetter} is null unless the message is one. */
+    public boolean matches(ArrivedMessage message, int deliveryCount, @Nullable DeadLetter deadLetter) {
         return matches(new MessageFields(message, deliveryCount, deadLetter));
     }
 
     /** Returns whether a message matches for a subscriber without an endpoint, where a direct message stays direct. */
-    public boolean matchesLive(Message message) {
+    public boolean matchesLive(ArrivedMessage message) {
         MessageFields fields = new MessageFields(message, 1, null);
         return matches(name -> name.equals(MessageFields.DELIVERY_MODE)
-                ? message.deliveryMode().name()
+                ? message.message().deliveryMode().name()
                 : fields.value(name));
     }
 
     /** Returns a warning if only the types of its properties keep a message from matching; otherwise an empty text. */
-    public String nearMiss(long msgId, Message message, int deliveryCount, @Nullable DeadLetter deadLetter) {
+    public String nearMiss(long msgId, ArrivedMessage message, int deliveryCount, @Nullable DeadLetter deadLetter) {
         String mismatch = new TypeMismatch(this, new MessageFields(message, deliveryCount, deadLetter)).describe();
         return mismatch.isEmpty()
                 ? ""

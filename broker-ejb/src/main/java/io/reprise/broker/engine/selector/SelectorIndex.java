@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.selector;
 
 import io.reprise.broker.model.delivery.DeadLetter;
-import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.selector.Equality;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -53,8 +53,8 @@ public final class SelectorIndex<C> {
         }
     }
 
-    /** Takes the arguments of {@link Selector#matches(Message, int, DeadLetter)}. */
-    public Set<C> matching(Message message, int deliveryCount, @Nullable DeadLetter deadLetter) {
+    /** Takes the arguments of {@link Selector#matches(ArrivedMessage, int, DeadLetter)}. */
+    public Set<C> matching(ArrivedMessage message, int deliveryCount, @Nullable DeadLetter deadLetter) {
         Set<C> matching = new LinkedHashSet<>();
         Consumer<C> test = consumer -> {
             if (selectorOf.apply(consumer).matches(message, deliveryCount, deadLetter)) {

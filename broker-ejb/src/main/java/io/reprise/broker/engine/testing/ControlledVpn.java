@@ -14,6 +14,7 @@ import io.reprise.broker.model.message.SpecialProperties;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import io.reprise.broker.model.spi.BodyStoreSpi;
 import io.reprise.broker.model.spi.SlotLease;
 import io.reprise.broker.model.spi.VpnSpi;
@@ -207,7 +208,7 @@ record ControlledVpn(VpnSpi vpn, CallScope scope, ControlledClock clock, Faults 
     }
 
     @Override
-    public Predicate<Message> selector(String selector) {
+    public Predicate<ArrivedMessage> selector(String selector) {
         return vpn.selector(selector);
     }
 

@@ -23,6 +23,7 @@ import io.reprise.broker.model.endpoint.Prefetch;
 import io.reprise.broker.model.endpoint.RedeliveryOverride;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.message.MessageBuilder;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
 import io.reprise.broker.model.spi.consumer.CreditReceiver;
@@ -184,7 +185,8 @@ class DeliveryWorkTest {
             int chosen = random.nextInt(sessions.size());
             Selector selector = Selector.compile(selectors.get(chosen));
             List<Message> matches = model.stream()
-                    .filter(each -> selector.matches(each, 1) && each.deliveryTimeMillis() <= broker.clock.millis())
+                    .filter(each -> selector.matches(new ArrivedMessage(each, 0), 1)
+                            && each.deliveryTimeMillis() <= broker.clock.millis())
                     .toList();
             if (i % 10 == 0) {
                 assertThat(browse(selector.text()))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +24,7 @@ class StoredSelectorTest {
 
         assertThat(directory.byName(kind, "old")).isEqualTo(stored);
         assertThat(directory.matchesSelector(
-                        stored, Message.to(TopicName.of("t")).build()))
+                        stored, new ArrivedMessage(Message.to(TopicName.of("t")).build(), 0)))
                 .isTrue();
     }
 }

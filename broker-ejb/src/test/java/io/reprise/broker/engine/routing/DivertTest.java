@@ -3,12 +3,15 @@ package io.reprise.broker.engine.routing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.reprise.broker.engine.client.ClientCounters;
 import io.reprise.broker.engine.fixture.LargeMessages;
+import io.reprise.broker.engine.fixture.ScriptedStore;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.RejectToSender;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.KeyProperties;
 import io.reprise.broker.model.message.LargeBody;
 import io.reprise.broker.model.message.Message;
@@ -17,6 +20,7 @@ import io.reprise.broker.model.object.DivertAttributes;
 import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.publish.BranchId;
+import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.topic.TopicName;
 import java.time.Duration;
@@ -123,6 +127,36 @@ class DivertTest {
         assertThatThrownBy(() -> send(QUEUE + "a", "blue")).hasMessageContaining("queue 'b' refused");
 
         assertThat(drain("a")).containsExactly("red");
+    }
+
+    @Test
+    void senderWithoutATimestampIsToldOfTheTargetThatItsTimeOfArrivalSelects() {
+        divert(QUEUE + "a", QUEUE + "b", "JMSTimestamp > 0", true);
+        broker.change("b", EndpointAttributes.MAX_SPOOL_BYTES, 1L);
+        Message message = Message.to(TopicName.queueTopic("a"))
+                .deliveryMode(DeliveryMode.NON_PERSISTENT)
+                .text("red")
+                .build();
+
+        ScriptedStore.Gate gate = broker.holdCommitter();
+        PendingOutcome sent = broker.vpn.submit(WorkUnit.sending(message));
+        gate.open();
+
+        assertThatThrownBy(() -> sent.await().orThrow()).hasMessageContaining("queue 'b' refused");
+    }
+
+    @Test
+    void directMessageWithoutATimestampIsDivertedByItsTimeOfArrival() {
+        divert("news", QUEUE + "b", "JMSTimestamp > 0", true);
+        Message message = Message.to(TopicName.of("news"))
+                .deliveryMode(DeliveryMode.DIRECT)
+                .text("red")
+                .build();
+
+        broker.liveStore().promote(message, ClientCounters.ANONYMOUS);
+        send("news", "blue");
+
+        assertThat(drain("b")).containsExactlyInAnyOrder("red", "blue");
     }
 
     @Test

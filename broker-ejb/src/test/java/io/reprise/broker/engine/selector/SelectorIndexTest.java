@@ -3,6 +3,7 @@ package io.reprise.broker.engine.selector;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -40,7 +41,7 @@ class SelectorIndexTest {
                 .property("number", 7)
                 .build();
 
-        assertThat(index.matching(message, 1, null)).containsExactly(selectors.get(7));
+        assertThat(index.matching(new ArrivedMessage(message, 0), 1, null)).containsExactly(selectors.get(7));
         assertThat(evaluations).hasValue(1);
     }
 
@@ -96,10 +97,10 @@ class SelectorIndexTest {
                 false)) {
             Message message = Message.to(TopicName.of("q")).property("p", value).build();
 
-            assertThat(index.matching(message, 1, null))
+            assertThat(index.matching(new ArrivedMessage(message, 0), 1, null))
                     .as("p = %s of %s", value, value.getClass())
                     .containsExactlyInAnyOrderElementsOf(selectors.stream()
-                            .filter(selector -> selector.matches(message, 1))
+                            .filter(selector -> selector.matches(new ArrivedMessage(message, 0), 1))
                             .toList());
         }
     }

@@ -8,6 +8,7 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.selector.SelectorParser;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,7 @@ class SelectorTest {
             .property("JMSXGroupID", "g")
             .property("JMSXGroupSeq", 2)
             .build();
+    private static final ArrivedMessage ARRIVED = new ArrivedMessage(MESSAGE, 0);
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
@@ -213,7 +215,7 @@ class SelectorTest {
             $a IS NULL AND _a IS NULL | true
             """)
     void evaluatesAsTheStandardRequires(String selector, boolean expected) {
-        assertThat(Selector.compile(selector).matches(MESSAGE, 3)).isEqualTo(expected);
+        assertThat(Selector.compile(selector).matches(ARRIVED, 3)).isEqualTo(expected);
     }
 
     @Test
@@ -223,10 +225,10 @@ class SelectorTest {
                 .build();
 
         assertThat(Selector.compile("JMSMessageID IS NULL AND JMSCorrelationID IS NULL AND JMSType IS NULL")
-                        .matches(bare, 1))
+                        .matches(new ArrivedMessage(bare, 0), 1))
                 .isTrue();
         assertThat(Selector.compile("JMSDeliveryMode = 'NON_PERSISTENT' AND JMSPriority = 4")
-                        .matches(bare, 1))
+                        .matches(new ArrivedMessage(bare, 0), 1))
                 .isTrue();
     }
 
@@ -275,9 +277,9 @@ class SelectorTest {
         Message message =
                 Message.to(TopicName.of("t")).property("s", "a".repeat(10_000)).build();
 
-        assertThat(Selector.compile("s LIKE '" + "%a".repeat(50) + "%b'").matches(message, 1))
+        assertThat(Selector.compile("s LIKE '" + "%a".repeat(50) + "%b'").matches(new ArrivedMessage(message, 0), 1))
                 .isFalse();
-        assertThat(Selector.compile("s LIKE '" + "%a".repeat(50) + "%'").matches(message, 1))
+        assertThat(Selector.compile("s LIKE '" + "%a".repeat(50) + "%'").matches(new ArrivedMessage(message, 0), 1))
                 .isTrue();
     }
 
@@ -296,13 +298,13 @@ class SelectorTest {
 
         assertThat(selector.requiredIds()).containsExactlyInAnyOrder("a", "b");
         assertThat(Selector.compile("(n = 7 OR ".repeat(200) + "n = 5" + ")".repeat(200))
-                        .matches(MESSAGE, 1))
+                        .matches(ARRIVED, 1))
                 .isTrue();
     }
 
     @Test
     void twoMinusSignsBeginACommentOnlyBeforeALineEnd() {
-        assertThat(Selector.compile("n = 1 -- one\n + 2--2").matches(MESSAGE, 1))
+        assertThat(Selector.compile("n = 1 -- one\n + 2--2").matches(ARRIVED, 1))
                 .isTrue();
     }
 
@@ -332,9 +334,9 @@ class SelectorTest {
     void chainsOfTheGreatestLengthAreEvaluated() {
         int terms = SelectorParser.MAX_LENGTH / 10 - 1;
 
-        assertThat(Selector.compile("n = 77 OR ".repeat(terms) + "n = 5").matches(MESSAGE, 1))
+        assertThat(Selector.compile("n = 77 OR ".repeat(terms) + "n = 5").matches(ARRIVED, 1))
                 .isTrue();
-        assertThat(Selector.compile("n = 5 AND ".repeat(terms) + "n = 5").matches(MESSAGE, 1))
+        assertThat(Selector.compile("n = 5 AND ".repeat(terms) + "n = 5").matches(ARRIVED, 1))
                 .isTrue();
     }
 
@@ -360,6 +362,6 @@ class SelectorTest {
     void theLongestSumIsEvaluated() {
         String text = "1" + "+1".repeat(4_000) + " > n";
 
-        assertThat(Selector.compile(text).matches(MESSAGE, 1)).isTrue();
+        assertThat(Selector.compile(text).matches(ARRIVED, 1)).isTrue();
     }
 }

@@ -193,15 +193,6 @@ public record Message(
         return retained && !topic.isQueueTopic() && !topic.isTemporaryDestination();
     }
 
-    /** Returns it as selectors see it: if its sender gave no timestamp, with its time of arrival. */
-    public Message arrivedAt(long millis) {
-        if (senderTimestampMillis != 0) {
-            return this;
-        }
-        Message stamped = toBuilder().senderTimestampMillis(millis).build();
-        return largeBody == null ? stamped : stamped.withBody(largeBody);
-    }
-
     /** Returns a builder with all its fields, except a {@link #largeBody}. */
     MessageBuilder toBuilder() {
         return to(topic)

@@ -133,7 +133,7 @@ public interface VpnSpi extends MessageVpn, DeliverySettler {
      * @return a thread-safe predicate
      * @throws io.reprise.broker.model.error.BrokerException {@code INVALID_SELECTOR}
      */
-    Predicate<Message> selector(String selector);
+    Predicate<ArrivedMessage> selector(String selector);
 
     /** Opens the consumer side of a network connection. The executor runs its handlers, and may be blocked by database reads. */
     NetworkReceivers openRemoteConnection(Executor executor);

@@ -1,10 +1,11 @@
 package io.reprise.broker.ra.live;
 
 import io.reprise.broker.model.live.LiveEvent;
+import io.reprise.broker.model.live.LiveMessage;
 import io.reprise.broker.model.live.LiveRequest;
 import io.reprise.broker.model.live.LiveSubscription;
 import io.reprise.broker.model.message.DeliveryMode;
-import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import io.reprise.broker.model.spi.StreamPosition;
 import java.util.List;
 import java.util.function.Predicate;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class MessageSource implements LiveSource {
     private final LiveSubscriber subscriber;
     private final LiveSubscriptionSpec spec;
-    private final @Nullable Predicate<Message> selectorMatches;
+    private final @Nullable Predicate<ArrivedMessage> selectorMatches;
     private final PositionTracker<StreamPosition> tracker;
     private volatile LiveSubscription subscription;
     private boolean hasReceived;
@@ -69,7 +70,7 @@ final class MessageSource implements LiveSource {
             StreamPosition covers = received.covers().isPresent()
                     ? StreamPosition.of(subscription, received.covers().getAsLong())
                     : null;
-            if (selects(received.message().message())) {
+            if (selects(received.message())) {
                 LiveDelivery delivery = new LiveDelivery(
                         ++lastDeliveryNumber,
                         received.type().name(),
@@ -92,8 +93,10 @@ final class MessageSource implements LiveSource {
     }
 
     /** The selector sees the delivery mode that the subscriber sees, which is direct however the message was published. */
-    private boolean selects(Message message) {
-        return selectorMatches == null || selectorMatches.test(message.withDeliveryMode(DeliveryMode.DIRECT));
+    private boolean selects(LiveMessage live) {
+        return selectorMatches == null
+                || selectorMatches.test(new ArrivedMessage(
+                        live.message().withDeliveryMode(DeliveryMode.DIRECT), live.publishedMillis()));
     }
 
     /** What the delivery would have reported is reported with the next new one. */

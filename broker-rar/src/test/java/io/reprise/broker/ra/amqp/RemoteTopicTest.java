@@ -186,4 +186,16 @@ class RemoteTopicTest extends AmqpFixture {
                     .isEqualTo(jakarta.jms.DeliveryMode.NON_PERSISTENT);
         }
     }
+
+    @Test
+    void theSelectorOfALiveSubscriberSeesTheTimeOfArrivalOfAMessageWithoutATimestamp() {
+        JMSContext remote = context();
+        JMSConsumer consumer = remote.createConsumer(new JmsTopic("prices?topicDelivery=direct"), "JMSTimestamp > 0");
+        JMSContext local = local();
+
+        remote.createProducer().setDisableMessageTimestamp(true).send(new JmsTopic("prices"), "without");
+        local.createProducer().send(local.createTopic("prices"), "with");
+
+        assertThat(consumer.receiveBody(String.class, WAIT_MILLIS)).isEqualTo("without");
+    }
 }

@@ -24,6 +24,7 @@ import io.reprise.broker.model.publish.BranchId;
 import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.PendingOutcome;
 import io.reprise.broker.model.publish.WorkUnit;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import io.reprise.broker.model.spi.BodyStoreSpi;
 import io.reprise.broker.model.spi.BodyUpload;
 import io.reprise.broker.model.spi.SlotLease;
@@ -242,7 +243,7 @@ record RoutedVpn(
     }
 
     @Override
-    public Predicate<Message> selector(String selector) {
+    public Predicate<ArrivedMessage> selector(String selector) {
         return local.selector(selector);
     }
 

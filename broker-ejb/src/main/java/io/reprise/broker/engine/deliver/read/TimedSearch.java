@@ -5,9 +5,9 @@ import io.reprise.broker.model.delivery.DeadLetter;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.MalformedWireException;
-import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.search.MessageSearch;
 import io.reprise.broker.model.search.SearchProgress;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Predicate;
@@ -71,7 +71,7 @@ public final class TimedSearch {
             if (stored == null) {
                 return false;
             }
-            Message message = stored.forSelector();
+            ArrivedMessage message = stored.forSelector();
             boolean matches = selector.matches(message, attempts + 1, deadLetter);
             if (!matches && nearMiss.isEmpty()) {
                 nearMiss = selector.nearMiss(msgId, message, attempts + 1, deadLetter);

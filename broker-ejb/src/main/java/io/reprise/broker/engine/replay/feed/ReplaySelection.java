@@ -14,7 +14,7 @@ import io.reprise.broker.engine.state.EndpointState;
 import io.reprise.broker.engine.store.StoreUnavailableException;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.logging.SafeLogger;
-import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.spi.ArrivedMessage;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import java.util.ArrayList;
@@ -109,7 +109,7 @@ public final class ReplaySelection {
     }
 
     /** A waiting message may have come through an earlier version of a divert. It is no secret, and must not be discarded. */
-    private boolean isRoutedHere(MessageSlot slot, TopicName topic, Message message, boolean isWaiting) {
+    private boolean isRoutedHere(MessageSlot slot, TopicName topic, ArrivedMessage message, boolean isWaiting) {
         LongPredicate arrives = timeMillis -> diverts.destinationsAt(timeMillis, topic, message).stream()
                 .anyMatch(destination -> matches(destination, slot));
         return arrives.test(slot.spooledTimeMillis()) || (isWaiting && arrives.test(Long.MAX_VALUE));
@@ -135,8 +135,8 @@ public final class ReplaySelection {
             return slot;
         }
         return read(slot)
-                .map(message ->
-                        slot.withKeys(MessageKeys.of(message, queue -> 0).moved()))
+                .map(arrived -> slot.withKeys(
+                        MessageKeys.of(arrived.message(), queue -> 0).moved()))
                 .orElse(slot);
     }
 
@@ -146,16 +146,16 @@ public final class ReplaySelection {
                 && !filters.match(topic).isEmpty();
     }
 
-    private boolean matchesSelector(Message message) {
+    private boolean matchesSelector(ArrivedMessage message) {
         return selectors.stream().allMatch(selector -> selector.matches(message, 1));
     }
 
     /** An unreadable message is judged by its topic alone, so that delivery reports the damage. */
-    private boolean test(MessageSlot slot, boolean topicMatches, Predicate<Message> condition) {
+    private boolean test(MessageSlot slot, boolean topicMatches, Predicate<ArrivedMessage> condition) {
         return read(slot).map(condition::test).orElse(topicMatches);
     }
 
-    private Optional<Message> read(MessageSlot slot) {
+    private Optional<ArrivedMessage> read(MessageSlot slot) {
         try {
             return Optional.ofNullable(core.reader().read(slot.msgId())).map(StoredContent::forSelector);
         } catch (StoreUnavailableException e) {
