@@ -93,11 +93,11 @@ class CommandsDocumentTest {
         return option.arity().max() == 0 ? "" : " " + option.paramLabel();
     }
 
-    /** The help is plain text, with commands in single quotes. */
+    /** The help is plain text, with commands in single quotes. An example in double quotes keeps its own. */
     private static String markdown(String... lines) {
         return String.join(" ", lines)
                 .replace("%n", " ")
                 .replace("%%", "%")
-                .replaceAll("(?<!\\w)'([^']+)'(?!\\w)", "`$1`");
+                .replaceAll("(?<!\\w)'([^']+)'(?![\\w\"])", "`$1`");
     }
 }
