@@ -210,6 +210,7 @@
                   <replacefilter token="../${semp.defaults}" value="../docs/reference/semp-defaults.properties"/>
                   <replacefilter token="../broker-ear/src/main/monitoring" value="../monitoring"/>
                   <replacefilter token="../it-tests/examples" value="../examples"/>
+                  <replacefilter token="../../../docs/" value="../../docs/"/>
                 </replace>
                 <zip destfile="${project.build.directory}/${top}.zip" level="1" encoding="UTF-8" modificationtime="${entry.time}">
                   <zipfileset dir="${project.build.directory}/server" prefix="${top}" excludes="reprise"/>

@@ -21,7 +21,7 @@ groups:
         annotations:
           summary: "Prometheus cannot scrape {{ $labels.instance }}."
           description: "Read the target's error in Prometheus. Then check that WildFly runs, and read the end of its log."
-          manual: docs/operations.md#troubleshooting
+          manual: docs/operations.md#symptoms
 
       - alert: RepriseAbsent
         expr: absent(reprise_vpn_active) unless on () up{job="reprise"} == 0
@@ -40,7 +40,7 @@ groups:
         annotations:
           summary: "No server serves VPN {{ $labels.vpn }}."
           description: "Run `reprise status`, and check the database."
-          manual: docs/operations.md#troubleshooting
+          manual: docs/operations.md#symptoms
 
       # These series stay the same when a restart or failover resets the counters or moves the VPN to another node.
       - record: reprise:endpoint_backlog
@@ -181,7 +181,7 @@ groups:
         annotations:
           summary: "{{ $labels.endpoint }} in VPN {{ $labels.vpn }} has dead-lettered messages in the last ten minutes."
           description: "Run `reprise dead causes`. Repair the consumer, and then retry the messages."
-          manual: docs/redelivery.md#dead-letters-by-cause
+          manual: docs/dead-letters.md#dead-letters-by-cause
 
       - alert: RepriseSendsRejected
         expr: sum by (job, vpn) (rate(reprise_messages_rejected_total[5m])) > 0
@@ -190,7 +190,7 @@ groups:
         annotations:
           summary: "VPN {{ $labels.vpn }} keeps rejecting sends. See reprise_messages_rejected_by_reason_total."
           description: "Look up that metric's reason in docs/reference/errors.md. The monitor API's `clients` shows the senders."
-          manual: docs/monitoring.md#consumers-and-clients
+          manual: docs/monitoring.md#monitor-api
 
       - alert: RepriseSlowCommits
         expr: histogram_quantile(0.99, sum by (job, vpn, le) (rate(reprise_commit_duration_seconds_bucket[5m]))) > 0.5
@@ -199,7 +199,7 @@ groups:
         annotations:
           summary: "More than 1 % of the commits of VPN {{ $labels.vpn }} take over 500 ms. Check the database."
           description: "Look for a slow disk, locks or a running backup. `reprise status` measures a round trip and a flush."
-          manual: docs/operations.md#sizing
+          manual: docs/sizing.md#rate
 
       # ACME clients renew when 30 days are left. `reprise status` gives its advice from 31.
       - alert: RepriseCertificateExpiring

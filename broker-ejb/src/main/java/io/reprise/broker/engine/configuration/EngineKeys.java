@@ -49,14 +49,14 @@ public final class EngineKeys {
             0,
             1_048_576,
             0,
-            "Memory for the buffers and caches of all protocols and VPNs (docs/memory.md). 0 uses a quarter of the heap.");
+            "Memory for the buffers and caches of all protocols and VPNs (docs/sizing.md). 0 uses a quarter of the heap.");
     public static final Attribute<Long> BACKLOG_MEMORY = number(
             "reprise.engine.backlogMemory",
             "MiB",
             0,
             1_048_576,
             0,
-            "Heap for the backlogs, keys and subjects of all VPNs, beyond which sends to the large holders are refused (docs/memory.md). 0 derives it from the heap.");
+            "Heap for the backlogs, keys and subjects of all VPNs, beyond which sends to the large holders are refused (docs/sizing.md). 0 derives it from the heap.");
     public static final Attribute<Long> MAX_PUBLISHER_IDS = number(
             "reprise.engine.maxPublisherIds",
             "",

@@ -14,7 +14,7 @@ record MemoryMetrics(PrometheusRegistry registry, MemoryBudget budget, BacklogMe
     void register(ThreadFailures failures) {
         GaugeWithCallback.builder()
                 .name("reprise_memory_budget_bytes")
-                .help("Memory that buffers and caches may hold; see docs/memory.md.")
+                .help("Memory that buffers and caches may hold; see docs/sizing.md.")
                 .callback(callback -> callback.call(budget.limitBytes()))
                 .register(registry);
         GaugeWithCallback.builder()

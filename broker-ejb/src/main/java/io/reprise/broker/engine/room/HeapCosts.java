@@ -6,7 +6,7 @@ import io.reprise.broker.engine.state.VpnState;
 
 /**
  * The heap that stored things take, in the state and in delivery together. {@code HeapCostsTest} compares these sizes with the real heap, and
- * docs/memory.md lists them. Used only by the committer thread.
+ * docs/sizing.md lists them. Used only by the committer thread.
  */
 public final class HeapCosts {
     /** HotSpot sets this property only if it compresses pointers. Without that, lanes and subjects are larger. The packed tables hold few pointers. */

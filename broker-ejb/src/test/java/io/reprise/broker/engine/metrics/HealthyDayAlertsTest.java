@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** No healthy situation in the table of docs/monitoring.md raises an alert. */
+/** No healthy situation raises an alert. */
 class HealthyDayAlertsTest extends AlertFixture {
     @Test
     void devicesSleep() {

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each incident in the table of docs/monitoring.md raises its alert within ten minutes, and its repair clears it. */
+/** Each incident raises its alert within ten minutes, and its repair clears it. */
 class IncidentAlertsTest extends AlertFixture {
     private static final String BACKLOG = "RepriseBacklogNotShrinking orders";
     private static final String EXPIRING = "RepriseMessagesExpiring orders";

@@ -1,6 +1,6 @@
 package io.reprise.broker.engine.simulation;
 
-/** Why a confirmed message may leave an endpoint. The constants are the rows of the table in docs/guarantees.md. */
+/** Why a confirmed message may leave an endpoint. The constants are the rows of the table in docs/reference/messages.md. */
 public enum RemovalCause {
     ACKNOWLEDGED("Acknowledgement"),
     REJECTED("Rejection"),

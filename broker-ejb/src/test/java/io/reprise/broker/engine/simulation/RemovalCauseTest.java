@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class RemovalCauseTest {
     @Test
     void manualListsExactlyTheCauses() throws IOException {
-        Stream<String> titles = Files.readAllLines(Path.of("../docs/guarantees.md")).stream()
+        Stream<String> titles = Files.readAllLines(Path.of("../docs/reference/messages.md")).stream()
                 .dropWhile(line -> !line.startsWith("| Cause |"))
                 .skip(2)
                 .takeWhile(line -> line.startsWith("|"))

@@ -37,6 +37,7 @@ class ManualLinksTest {
     void everyLinkLeadsToAnExistingFileAndHeading() throws IOException {
         List<Path> pages = new ArrayList<>(files(ROOT, 1, ".md"));
         pages.addAll(files(ROOT.resolve("docs"), Integer.MAX_VALUE, ".md"));
+        pages.addAll(files(ROOT.resolve("it-tests/examples"), 2, ".md"));
 
         assertThat(pages).contains(ROOT.resolve("README.md"));
         assertThat(pages.stream().flatMap(ManualLinksTest::brokenLinks)).isEmpty();

@@ -15,7 +15,7 @@ class StatisticsDocumentTest {
         CheckedInDocument.named("reference/statistics.md").assertContentEquals("""
                 # Traffic statistics
 
-                Generated from `Statistic`; do not edit. The [monitor API](../monitoring.md#vpns-and-endpoints) shows these fields.
+                Generated from `Statistic`; do not edit. The [monitor API](../monitoring.md#monitor-api) shows these fields.
                 They restart when a broker begins serving the VPN. Bytes are counted as quotas count them, and rates are whole
                 numbers. A VPN's traffic includes direct messages and live subscribers. Replayed messages count as delivered,
                 but not as received.

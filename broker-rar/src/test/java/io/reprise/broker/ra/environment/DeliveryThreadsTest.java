@@ -147,7 +147,7 @@ class DeliveryThreadsTest {
         CheckedInDocument.named("reference/system-properties.md").assertSectionEquals("Delivery threads", """
                 | Property | Allowed | Default | Meaning |
                 |---|---|---|---|
-                | `%s` | 1–%d | `%d` | How many deliveries the server's beans [run at once](../jakarta-messaging.md#slow-beans). A bean that runs none can always start one more. |
+                | `%s` | 1–%d | `%d` | How many deliveries the server's beans [run at once](../tuning.md#slow-beans). A bean that runs none can always start one more. |
                 """.formatted(
                 DeliveryThreads.PROPERTY, DeliveryThreads.MAX_CEILING, DeliveryThreads.readCeiling(new Properties())));
     }

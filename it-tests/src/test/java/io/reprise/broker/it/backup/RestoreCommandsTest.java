@@ -66,7 +66,6 @@ class RestoreCommandsTest {
     @Test
     void theChecklistsCopyRollsForwardOverAPreparedTransactionAndADumpDoesNot() throws Exception {
         String copy = ManualPage.named("production.md").commands("backup.tmp");
-        assertThat(PAGE.commands("backup.tmp")).isEqualTo(copy);
         try (EmbeddedMariaDb server = start(true)) {
             sql(server, "XA START 'web'; INSERT INTO invoice VALUES (NULL, 1); XA END 'web'; XA PREPARE 'web'");
             run(server, copy);

@@ -332,7 +332,7 @@ class IncidentCommandsIT {
                             .ok());
         }
         List<JsonObject> causes = cli.rows("dead causes payments");
-        String section = Files.readString(Path.of("../docs/redelivery.md"))
+        String section = Files.readString(Path.of("../docs/dead-letters.md"))
                 .replaceFirst("(?s).*# Dead letters by cause(.*?)\n#.*", "$1")
                 .replace("5be0c1a47d92", causes.get(0).getString("groupId"))
                 .replace("0f83d26b9c15", causes.get(1).getString("groupId"));

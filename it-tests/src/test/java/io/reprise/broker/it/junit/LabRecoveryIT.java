@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Recovers the beans of docs/ear.md, of which one waits for the other's reply, with the commands of docs/recovery.md. */
+/** Recovers the beans of the example EAR, of which one waits for the other's reply, with the commands of docs/recovery.md. */
 @Tag("system")
 @SharedDataSource(name = "java:jboss/datasources/Lab", sql = LabRecoveryIT.RESOURCES + "lab.sql")
 @SuppressWarnings("NullAway.Init") // set by the first method
@@ -64,7 +64,7 @@ class LabRecoveryIT {
     }
 
     private static EnterpriseArchive lab(Path folder) throws IOException {
-        PageClasses.compile(List.of("ear.md"), folder);
+        PageClasses.compile(List.of(ManualPage.EAR_EXAMPLE), folder);
         JavaArchive samples = ShrinkWrap.create(JavaArchive.class, "samples.jar");
         for (String bean : List.of("com/example/lab/Samples.class", "com/example/lab/Limits.class")) {
             samples.add(new FileAsset(folder.resolve(bean).toFile()), bean);

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -22,10 +20,7 @@ class EarPagesTest {
                 example.append(Files.readString(file));
             }
         }
-        List<String> printed = new ArrayList<>(ManualPage.named("ear.md").code("java"));
-        printed.add(ManualPage.named("java-api.md").code("java", "class ArchiveSetup"));
-        printed.add(ManualPage.named("java-api.md").code("java", "class WeeklyReport"));
 
-        assertThat(printed).allSatisfy(block -> assertThat(example).containsIgnoringWhitespaces(block));
+        assertThat(ManualPage.named(ManualPage.EAR_EXAMPLE).code("java")).isNotEmpty().allSatisfy(block -> assertThat(example).containsIgnoringWhitespaces(block));
     }
 }

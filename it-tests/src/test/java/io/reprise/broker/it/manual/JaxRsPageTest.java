@@ -21,7 +21,7 @@ class JaxRsPageTest {
             }
         }
 
-        assertThat(ManualPage.named("jax-rs.md").code("java"))
+        assertThat(ManualPage.named("../it-tests/examples/jax-rs/README.md").code("java"))
                 .isNotEmpty()
                 .allSatisfy(block -> assertThat(example).containsIgnoringWhitespaces(block.split("\n\n")));
     }

@@ -12,6 +12,9 @@ import java.util.regex.Pattern;
 
 /** The fenced code blocks of a page of the manual. */
 public record ManualPage(List<Block> blocks) {
+    /** The README of the example EAR, as a name for {@link #named}. */
+    public static final String EAR_EXAMPLE = "../it-tests/examples/ear/README.md";
+
     static final Path DOCS = Path.of("..", "docs");
 
     private static final Pattern BLOCK = Pattern.compile(

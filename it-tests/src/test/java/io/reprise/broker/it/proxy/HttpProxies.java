@@ -20,7 +20,7 @@ public final class HttpProxies implements AutoCloseable {
     public HttpProxies(Path folder, URI server) throws IOException, GeneralSecurityException {
         certificate = LoopbackCertificate.create(folder.resolve("example.p12"));
         certificate.writePem(folder.resolve("example.crt"), folder.resolve("example.key"));
-        String manual = ManualPage.named("installation.md")
+        String manual = ManualPage.named("hardening.md")
                 .code("nginx", "proxy_pass")
                 .replace("127.0.0.1:8080", server.getAuthority())
                 .replace("listen 443", "listen 127.0.0.1:" + manualPort)

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/tutorial.md and docs/ear.md outside the checkout: saves a page's files, runs its commands and compares their output with the page's. */
+/** Follows docs/tutorial.md and the README of the example EAR outside the checkout: saves a page's files, runs its commands and compares their output with the page's. */
 @Tag("system")
 class TutorialIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -42,7 +42,7 @@ class TutorialIT {
 
     @Test
     void theEarOfTheArchiveIsBuiltAndRunAsItsPageSays() throws Exception {
-        follow("ear.md", "java");
+        follow(ManualPage.EAR_EXAMPLE, "java");
     }
 
     /** @param illustrations the language of the blocks that the reader neither saves nor runs */

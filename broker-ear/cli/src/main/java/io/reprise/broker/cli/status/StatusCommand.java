@@ -178,7 +178,7 @@ public record StatusCommand(Session session) implements Callable<Integer> {
         }
         terminal.line("");
         if (addresses.equals("unknown")) {
-            terminal.line("Artemis's acceptors cannot be read. See the security checklist in docs/installation.md.");
+            terminal.line("Artemis's acceptors cannot be read. See docs/hardening.md.");
             return;
         }
         terminal.line("Artemis still accepts network connections on this server. Its version 2.44, in WildFly 39, has");

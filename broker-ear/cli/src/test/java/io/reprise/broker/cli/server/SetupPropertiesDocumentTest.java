@@ -46,7 +46,7 @@ class SetupPropertiesDocumentTest {
                 by [system properties](system-properties.md).
 
                 Write each `key=value` on one line, without a comment behind it. `reprise configure` refuses a misspelt key. A value may be an expression such as
-                `${env.REPRISE_DB_PASSWORD}`, which [keeps a password out of the configuration](../installation.md#passwords-and-tokens). The default applies if the
+                `${env.REPRISE_DB_PASSWORD}`, which [keeps a password out of the configuration](../hardening.md#the-database-password). The default applies if the
                 file lacks the key.
                 """ + sections);
     }

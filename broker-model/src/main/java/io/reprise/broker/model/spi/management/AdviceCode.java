@@ -4,14 +4,14 @@ import java.util.Locale;
 
 /** What the broker checks for production, as listed in docs/reference/advice.md. Unlike an alarm, advice may describe a deliberate choice. */
 public enum AdviceCode {
-    DATABASE_SETTING("Use the recommended settings of MariaDB and its driver.", "operations.md#mariadb-settings"),
+    DATABASE_SETTING("Use the recommended settings of MariaDB and its driver.", "production.md#1-prepare-mariadb"),
     NO_REPLICA("Run a semi-synchronous replica with a long time-out, or Galera.", "production.md#4-build-a-replica"),
     READ_ONLY_ADMIN("Revoke READ_ONLY ADMIN from the broker's database user.", "backup.md#switch-over-to-a-replica"),
-    TOO_FEW_CONNECTIONS("Set max_connections above all servers' pools together.", "operations.md#mariadb-settings"),
+    TOO_FEW_CONNECTIONS("Set max_connections above all servers' pools together.", "production.md#1-prepare-mariadb"),
     DEFAULT_NODE_IDENTIFIER(
             "Run 'reprise server install' on the stopped server, or give each server its own jboss.tx.node.id.",
             "installation.md#configure-wildfly"),
-    SMALL_HEAP("Run 'reprise server install --production', or start with a heap of 1 GB.", "memory.md"),
+    SMALL_HEAP("Run 'reprise server install --production', or start with a heap of 1 GB.", "sizing.md#heap"),
     DATASOURCE_UNVALIDATED(
             "Let the datasource validate its connections, with 'reprise server datasource NAME'.",
             "reference/datasources.md"),
@@ -19,20 +19,20 @@ public enum AdviceCode {
             "Set the system property RecoveryEnvironmentBean.periodicRecoveryPeriod to 10, and restart the server.",
             "redelivery.md#a-restart-of-the-applications-database"),
     ASYNC_PREPARE(
-            "Leave CoordinatorEnvironmentBean.asyncPrepare off.", "jakarta-messaging.md#a-beans-two-phase-commit"),
+            "Leave CoordinatorEnvironmentBean.asyncPrepare off.", "shared-transactions.md#options"),
     DATASOURCE_NOT_ATOMIC("Use an XA datasource or a shared one for a bean's writes.", "guarantees.md#transactions"),
     XA_COMMIT_UNPROTECTED(
-            "Undefine that attribute of the XA datasource, and restart WildFly.", "backup.md#unfinished-commits"),
+            "Undefine that attribute of the XA datasource, and restart WildFly.", "xa-incidents.md#unfinished-commits"),
     SWITCHOVER_UNPROTECTED(
             "Stop the application for a switchover, or use MariaDB Connector/J in the datasources subsystem.",
-            "backup.md#xa-transactions-in-a-switchover"),
+            "backup.md#switch"),
     DATASOURCE_TOO_SMALL(
             "Size the datasource for the sum of its beans' maxSession, with 'reprise server datasource NAME --pool-size COUNT'.",
-            "jakarta-messaging.md#slow-beans"),
-    BEAN_POOL_TOO_SMALL("Enlarge the bean's pool, or lower its maxSession.", "operations.md#sizing"),
+            "tuning.md#slow-beans"),
+    BEAN_POOL_TOO_SMALL("Enlarge the bean's pool, or lower its maxSession.", "sizing.md#pools-and-files"),
     BEAN_WAITS_FOR_COMMITS(
             "Set the activation property that the detail names, if the bean can accept what it changes.",
-            "jakarta-messaging.md#making-a-bean-faster"),
+            "tuning.md#making-a-bean-faster"),
     NO_DELIVERY_LIMIT(
             "Set maxRedelivery on the bean or its endpoint, as with 'reprise queue update NAME --set maxRedelivery=40'.",
             "redelivery.md#limits-and-delays"),

@@ -217,7 +217,7 @@ public final class MemoryBudget {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "Shedding slow clients: buffers hold " + usedBytes() + " bytes, and " + SETTING + " allows "
-                            + limitBytes() + ". See docs/memory.md");
+                            + limitBytes() + ". See docs/sizing.md");
         }
     }
 

@@ -3,7 +3,7 @@ package io.reprise.broker.model.spi.memory;
 import java.time.Duration;
 import java.util.Locale;
 
-/** The purpose of a buffer, which determines how it is treated when the budget is exhausted; see docs/memory.md. */
+/** The purpose of a buffer, which determines how it is treated when the budget is exhausted; see docs/sizing.md. */
 public enum MemoryUse {
     /** Messages that wait for live subscribers (topic subscribers without a queue). */
     LIVE(Duration.ofMillis(100)),

@@ -75,7 +75,7 @@ public enum ActivationProperty {
             "consumerMaxRate",
             range(Integer.MIN_VALUE, Integer.MAX_VALUE, "messages per second; -1 or 0 means no limit")
                     .byDefault(-1),
-            "The [highest rate](../jakarta-messaging.md#limiting-a-beans-rate) of each session, as on Artemis."),
+            "The [highest rate](../tuning.md#limiting-a-beans-rate) of each session, as on Artemis."),
     SETUP_ATTEMPTS(
             "setupAttempts",
             range(-1, Integer.MAX_VALUE, "-1 or more; -1 means no limit").byDefault(-1),
@@ -128,12 +128,12 @@ public enum ActivationProperty {
     MAX_MESSAGES_PER_TRANSACTION(
             "maxMessagesPerTransaction",
             range(1, 1000).byDefault(1),
-            "How many waiting messages may [share a transaction](../jakarta-messaging.md#several-messages-per-transaction). More than 1 requires a container-managed transaction."),
+            "How many waiting messages may [share a transaction](../tuning.md#several-messages-per-transaction). More than 1 requires a container-managed transaction."),
     MAX_UNCONFIRMED_MESSAGES(
             UnconfirmedMessages.PROPERTY,
             range(0, 1_000)
                     .defaultIs("0; " + UnconfirmedMessages.DEFAULT_LIMIT + " with a transaction and several sessions"),
-            "How many finished messages may wait for the disk while the bean [gets its next ones](../jakarta-messaging.md#running-ahead-of-the-disk). A crash can repeat them. A transacted bean with several sessions has at most 32. If such a bean sets it itself, `maxSession` does not limit its [code after a commit](../jakarta-messaging.md#code-that-runs-after-the-commit)."),
+            "How many finished messages may wait for the disk while the bean [gets its next ones](../tuning.md#running-ahead-of-the-disk). A crash can repeat them. A transacted bean with several sessions has at most 32. If such a bean sets it itself, `maxSession` does not limit its [code after a commit](../tuning.md#code-that-runs-after-the-commit)."),
     SHARED_DATA_SOURCE(
             "sharedDataSource",
             described("the JNDI name of a JTA datasource; `none`")

@@ -42,7 +42,7 @@ final class ActivationPropertiesPage {
                 |---|---|
                 | Name the [queue or topic](../jakarta-messaging.md#a-beans-destination) | `destinationLookup` or `destination`, and `destinationType` |
                 | Process more or fewer messages at once | `maxSession` |
-                | [Work off a backlog faster](../jakarta-messaging.md#making-a-bean-faster) | `maxUnconfirmedMessages`, `maxMessagesPerTransaction` |
+                | [Work off a backlog faster](../tuning.md#making-a-bean-faster) | `maxUnconfirmedMessages`, `maxMessagesPerTransaction` |
                 | Receive only some messages | `messageSelector` |
                 | Keep a topic's messages while the bean is undeployed | `subscriptionDurability=Durable`, `subscriptionName` |
                 | Create the queue, and fill it from topics | `autoCreate`, `subscriptions` |
