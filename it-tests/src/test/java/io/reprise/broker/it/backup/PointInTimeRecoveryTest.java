@@ -69,7 +69,12 @@ class PointInTimeRecoveryTest {
         try (BackupLoad load = new BackupLoad(broker, ledger)) {
             BackupTest.awaitMore(ledger, 50);
             String nextFile = "mariadb -e 'FLUSH BINARY LOGS'\n";
-            run(original, nextFile + PAGE.commands("--master-data") + ManualPage.named("production.md").commands("--backup") + nextFile);
+            run(
+                    original,
+                    nextFile
+                            + PAGE.commands("--master-data")
+                            + ManualPage.named("production.md").commands("--backup")
+                            + nextFile);
             BackupTest.awaitMore(ledger, 50);
             before = ledger.snapshot();
             stopTime = LocalDateTime.now(ZoneOffset.UTC).withNano(0).plusSeconds(1);

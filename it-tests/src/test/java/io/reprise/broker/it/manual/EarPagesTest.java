@@ -21,6 +21,8 @@ class EarPagesTest {
             }
         }
 
-        assertThat(ManualPage.named(ManualPage.EAR_EXAMPLE).code("java")).isNotEmpty().allSatisfy(block -> assertThat(example).containsIgnoringWhitespaces(block));
+        assertThat(ManualPage.named(ManualPage.EAR_EXAMPLE).code("java"))
+                .isNotEmpty()
+                .allSatisfy(block -> assertThat(example).containsIgnoringWhitespaces(block));
     }
 }

@@ -18,8 +18,7 @@ public enum AdviceCode {
     SLOW_XA_RECOVERY(
             "Set the system property RecoveryEnvironmentBean.periodicRecoveryPeriod to 10, and restart the server.",
             "redelivery.md#a-restart-of-the-applications-database"),
-    ASYNC_PREPARE(
-            "Leave CoordinatorEnvironmentBean.asyncPrepare off.", "shared-transactions.md#options"),
+    ASYNC_PREPARE("Leave CoordinatorEnvironmentBean.asyncPrepare off.", "shared-transactions.md#options"),
     DATASOURCE_NOT_ATOMIC("Use an XA datasource or a shared one for a bean's writes.", "guarantees.md#transactions"),
     XA_COMMIT_UNPROTECTED(
             "Undefine that attribute of the XA datasource, and restart WildFly.", "xa-incidents.md#unfinished-commits"),
