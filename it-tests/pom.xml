@@ -23,6 +23,8 @@
     <server.name>wildfly</server.name>
     <server.version>${version.wildfly}</server.version>
     <reprise.wildfly.home>${project.build.directory}/wildfly/${server.name}-${server.version}</reprise.wildfly.home>
+    <!-- The oldest supported server, which .ci/run also reads -->
+    <version.wildfly.oldest>35.0.1.Final</version.wildfly.oldest>
     <!-- An older remote client: the first for Jakarta EE 10, with Artemis 2.26 -->
     <version.wildfly.oldClient>27.0.1.Final</version.wildfly.oldClient>
     <version.wildfly.javaxClient>26.1.3.Final</version.wildfly.javaxClient>
@@ -402,7 +404,6 @@
         <campaign.mutations>50000</campaign.mutations>
         <campaign.queues>10000</campaign.queues>
         <campaign.readers>50</campaign.readers>
-        <version.wildfly.oldest>35.0.1.Final</version.wildfly.oldest>
       </properties>
       <dependencies>
         <!-- Only for the order: two campaigns at once would disturb each other -->

@@ -29,7 +29,7 @@ jobs:
       matrix:
         part: >-
           ${{ fromJSON((github.event_name == 'push' || github.event_name == 'pull_request') && '["change"]'
-          || '["checks", "unit", "application", "cluster", "console", "crash", "setup", "server"]') }}
+          || '["checks", "unit", "application", "cluster", "console", "crash", "setup", "server", "oldest"]') }}
     env:
       LANG: C.UTF-8
     steps:
