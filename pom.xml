@@ -31,6 +31,8 @@
     <module>it-tests/embedded</module>
     <module>it-tests/kit</module>
     <module>it-tests/launcher</module>
+    <module>it-tests/application-parent</module>
+    <module>it-tests/archetype</module>
     <module>it-tests/openapi-client</module>
     <module>it-tests</module>
   </modules>

@@ -235,6 +235,14 @@
       <type>pom</type>
       <scope>test</scope>
     </dependency>
+    <!-- Only orders the build, for the tests that generate a project -->
+    <dependency>
+      <groupId>io.reprise.broker</groupId>
+      <artifactId>reprise-archetype</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
     <!-- The drivers of the test applications' databases -->
     <dependency>
       <groupId>org.postgresql</groupId>

@@ -17,11 +17,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Checks the files that state the version without inheriting it from the root {@code pom.xml}. */
 @NullMarked
 class StatedVersionTest {
-    private static final Pattern VERSION = Pattern.compile("(?:<reprise\\.version>|<resourceadapter-version>"
-            + "|<groupId>io\\.reprise\\.broker</groupId>\\s*<artifactId>[\\w-]+</artifactId>\\s*<version>)(\\d[^<]*)");
+    private static final Pattern VERSION = Pattern.compile(
+            "(?:<reprise\\.version>|<resourceadapter-version>|-DarchetypeVersion="
+                    + "|<groupId>io\\.reprise\\.broker</groupId>\\s*<artifactId>[\\w-]+</artifactId>\\s*<version>)(\\d[\\w.-]*)");
 
     @ParameterizedTest
-    @CsvSource({"docs, .md", "it-tests/examples, pom.xml", "broker-ear/bom, pom.xml", "broker-rar/src/main/rar, ra.xml"
+    @CsvSource({
+        "docs, .md",
+        "it-tests/examples, pom.xml",
+        "it-tests/application-parent, pom.xml",
+        "broker-ear/bom, pom.xml",
+        "broker-rar/src/main/rar, ra.xml"
     })
     void filesStateTheVersionOfThisBuild(String folder, String suffix) throws IOException {
         List<String> stated = new ArrayList<>();

@@ -8,6 +8,8 @@ import io.reprise.broker.it.junit.SharedDataSource;
 import io.reprise.broker.it.junit.TestBroker;
 import io.reprise.broker.it.junit.TestDatabase;
 import io.reprise.broker.model.delivery.DeathReason;
+import jakarta.inject.Inject;
+import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
 import java.time.Instant;
 import java.util.List;
@@ -22,12 +24,23 @@ import org.junit.jupiter.api.Test;
 @SharedDataSource(name = Billing.DATASOURCE, sql = "billing.sql")
 class BillingIT {
 
+    @Inject
+    private Invoices invoices;
+
     @Injected
     private TestBroker broker;
 
     @Deployment
     static WebArchive application() {
-        return ShrinkWrap.create(WebArchive.class, "billing.war").addClass(Billing.class);
+        return ShrinkWrap.create(WebArchive.class, "billing.war").addPackage(Billing.class.getPackage());
+    }
+
+    @Test
+    void billsARequestedItem() throws SQLException {
+        invoices.request("coffee");
+
+        broker.assertThatMessage().withBody("billed coffee").wasPublishedTo("invoices");
+        assertEquals("coffee\n", invoices.list());
     }
 
     /** Only a shared transaction is immune to this fault. */

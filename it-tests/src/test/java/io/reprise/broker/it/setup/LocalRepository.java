@@ -41,6 +41,8 @@ final class LocalRepository implements AutoCloseable {
         install("reprise-embedded", "it-tests/embedded", ".jar");
         install("reprise-test", "it-tests/kit", ".jar");
         install("reprise-launcher", "it-tests/launcher", ".jar");
+        install("reprise-application-parent", "it-tests/application-parent");
+        install("reprise-archetype", "it-tests/archetype", ".jar");
     }
 
     /** Returns the variables that make Maven use this repository and the tests' JDK. */

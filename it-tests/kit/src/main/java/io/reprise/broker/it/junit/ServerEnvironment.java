@@ -30,6 +30,8 @@ final class ServerEnvironment {
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
     private static final String CONTAINER = "reprise";
     private static final String CONTAINER_MODE = "arq.container." + CONTAINER + ".mode";
+    private static final String SUITE_USER = "suite";
+    private static final int ANY_PORT = 0;
 
     /** The system property with further options for the server's JVM. */
     private static final String JAVA_OPTIONS = "reprise.test.javaOptions";
@@ -53,32 +55,38 @@ final class ServerEnvironment {
 
     /** Starts a server that ends with this JVM, and then leaves only its log. */
     static ServerAccess bootUntilExit() {
+        return bootUntilExit(newUser(SUITE_USER), ANY_PORT);
+    }
+
+    static ServerAccess bootUntilExit(ApplicationUser user, int httpPort) {
         ServerFolders folders = ServerFolders.OF_PROJECT;
         folders.deleteOld();
         return boot(
-                newUser(),
+                user,
+                httpPort,
                 server -> SharedDatabase.beforeStop(() -> {
                     server.kill();
                     ServerFolders.reduceToLog(folders.own());
                 }));
     }
 
-    private static ApplicationUser newUser() {
+    static ApplicationUser newUser(String name) {
         return ApplicationUser.withGeneratedPassword(
-                "suite", "reprise-admin", "reprise-operator", "reprise-monitor", "reprise-client");
+                name, "reprise-admin", "reprise-operator", "reprise-monitor", "reprise-client");
     }
 
     /** @param booted is called before the broker is deployed, and must see to the server's end */
     static TestEnvironment start(Consumer<WildFlyServer> booted) {
-        return start(newUser(), booted);
+        return start(newUser(SUITE_USER), booted);
     }
 
     static TestEnvironment start(ApplicationUser user, Consumer<WildFlyServer> booted) {
-        return connect(boot(user, booted));
+        return connect(boot(user, ANY_PORT, booted));
     }
 
-    private static ServerAccess boot(ApplicationUser user, Consumer<WildFlyServer> booted) {
-        ServerSettings defaults = ServerSettings.in(ServerFolders.OF_PROJECT.own());
+    private static ServerAccess boot(ApplicationUser user, int httpPort, Consumer<WildFlyServer> booted) {
+        ServerSettings defaults =
+                ServerSettings.in(ServerFolders.OF_PROJECT.own()).withPorts(httpPort, ANY_PORT);
         Path ear = BrokerEar.file();
         TestFiles files = TestFiles.ofThisJvm();
 
@@ -105,7 +113,7 @@ final class ServerEnvironment {
         return new DataSourceSharing(server, System.getProperty(JAVA_OPTIONS, ""));
     }
 
-    private static TestEnvironment connect(ServerAccess server) {
+    static TestEnvironment connect(ServerAccess server) {
         TestFiles files = TestFiles.ofThisJvm();
         DataSourceSharing sharing = sharing(ServerManagement.connect(server.managementPort()));
         return new TestEnvironment(
