@@ -31,6 +31,8 @@ import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
+import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ConnectionClosedException;
 import org.apache.hc.core5.http.ContentType;
@@ -47,6 +49,10 @@ public final class BrokerHttp implements AutoCloseable {
     /** A bulk action or an import answers only when it has finished, and an export may search long for a match. */
     private static final RequestConfig PATIENT =
             RequestConfig.custom().setResponseTimeout(30, TimeUnit.MINUTES).build();
+
+    /** Loading the JVM's trusted certificates takes a quarter of a short command's time, so only a TLS connection does it. */
+    private static final TlsSocketStrategy LAZY_TLS = (socket, host, port, attachment, context) ->
+            DefaultClientTlsStrategy.createSystemDefault().upgrade(socket, host, port, attachment, context);
 
     private final String baseUrl;
     private final String authorization;
@@ -80,6 +86,7 @@ public final class BrokerHttp implements AutoCloseable {
                 .useSystemProperties()
                 .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create()
                         .useSystemProperties()
+                        .setTlsSocketStrategy(LAZY_TLS)
                         .setConnectionFactory(connections)
                         .setDefaultConnectionConfig(timeouts)
                         .build())

@@ -28,7 +28,11 @@ public record QueueCommands(Session session) {
                             description = "A filter, such as 'queueName==orders*'.")
                     @Nullable
                     String where) {
-        List<JsonObject> queues = session.semp().list("/queues", where, Long.MAX_VALUE);
+        // A whole row has some 150 attributes.
+        String shown = session.printsJson()
+                ? ""
+                : "?select=queueName,totalMsgCount,inFlightMsgCount,bindCount,redeliveredMsgs,condition,conditionReason";
+        List<JsonObject> queues = session.semp().list("/queues" + shown, where, Long.MAX_VALUE);
         queues.sort(Comparator.comparingLong(queue -> -Endpoint.messagesIn(queue)));
         session.print(
                 queues,
