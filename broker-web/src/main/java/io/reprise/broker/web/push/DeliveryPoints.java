@@ -76,7 +76,8 @@ final class DeliveryPoints {
             return;
         }
         running.removeIf(DeliveryPoint::hasEnded);
-        running.stream().filter(point -> !configured.contains(point.config())).forEach(DeliveryPoint::stopGracefully);
+        Set<DeliveryPointConfig> wanted = new HashSet<>(configured);
+        running.stream().filter(point -> !wanted.contains(point.config())).forEach(DeliveryPoint::stopGracefully);
         Set<String> names = new HashSet<>();
         running.forEach(point -> names.add(key(point.config())));
         configured.stream()
