@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,8 @@ final class DeliveryConnections implements ConnectionHook.Subscriber {
     private static final List<String> SERVICE_PREFIXES = List.of("org.wildfly.data-source.", "jboss.data-source.");
 
     private final Runnable enlisted;
+    private final AtomicLong requests = new AtomicLong();
+    private long answeredRequests;
 
     /** One for each running datasource. */
     private Set<ConnectionHook> hooks = Set.of();
@@ -33,11 +36,22 @@ final class DeliveryConnections implements ConnectionHook.Subscriber {
         this.enlisted = enlisted;
     }
 
-    /** Follows the datasources that are running at this moment. */
-    synchronized void refresh() throws ReflectiveOperationException {
-        if (closed) {
-            return;
+    /**
+     * Follows the datasources that are running at this moment. That reads all of the server's services, so beans that start together share a
+     * search, if it began after their calls.
+     */
+    void refresh() throws ReflectiveOperationException {
+        long request = requests.incrementAndGet();
+        synchronized (this) {
+            if (!closed && request > answeredRequests) {
+                long waiting = requests.get();
+                followRunning();
+                answeredRequests = waiting;
+            }
         }
+    }
+
+    private void followRunning() throws ReflectiveOperationException {
         Set<ConnectionHook> current = new HashSet<>();
         for (DataSource dataSource : runningDataSources()) {
             if (new ServerPool(dataSource).xaDriverClass().startsWith(XaConnectionHook.MARIADB_PACKAGE)) {
