@@ -10,6 +10,16 @@ import java.util.concurrent.CompletionException;
 /** Shows and deletes sessions for the management API. */
 record SessionAdministration(Sessions sessions) implements MqttSessions.Provider {
     @Override
+    public boolean exists(String vpn, String clientId) {
+        return sessions.context()
+                .broker()
+                .administration(vpn)
+                .sessionRecords()
+                .of(clientId)
+                .containsKey(SessionStore.HEADER);
+    }
+
+    @Override
     public Optional<MqttSessionView> find(String vpn, String clientId) {
         SessionStore store = SessionStore.forReading(sessions.context().broker(), new SessionId(vpn, clientId));
         String queue = SessionQueues.nameOf(clientId);

@@ -196,7 +196,7 @@ class MqttSessionTest extends MqttFixture {
                 .contains(
                         "1100093a80",
                         "130258",
-                        "12" + text(sessions().list(VPN).get(0).clientId()));
+                        "12" + text(sessions().clientIds(VPN).get(0)));
     }
 
     @Test

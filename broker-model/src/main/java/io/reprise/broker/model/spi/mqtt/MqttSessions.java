@@ -12,6 +12,8 @@ public final class MqttSessions {
 
     /** Implemented by the listener. */
     public interface Provider {
+        boolean exists(String vpn, String clientId);
+
         Optional<MqttSessionView> find(String vpn, String clientId);
 
         boolean delete(String vpn, String clientId);
@@ -30,9 +32,11 @@ public final class MqttSessions {
         provider = listener;
     }
 
-    public List<MqttSessionView> list(String vpn) {
+    /** Returns the sessions' client ids in ascending order. */
+    public List<String> clientIds(String vpn) {
+        Provider listener = provider;
         return broker.administration(vpn).sessionRecords().ids().stream()
-                .flatMap(id -> find(vpn, id).stream())
+                .filter(id -> listener != null && listener.exists(vpn, id))
                 .toList();
     }
 

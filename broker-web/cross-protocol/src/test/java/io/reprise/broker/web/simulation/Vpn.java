@@ -124,7 +124,7 @@ final class Vpn {
 
     void delete() {
         MqttSessions sessions = MqttSessions.of(nodes.broker(dice));
-        sessions.list(name).forEach(session -> sessions.delete(name, session.clientId()));
+        sessions.clientIds(name).forEach(clientId -> sessions.delete(name, clientId));
         endpoints().stream()
                 .filter(endpoint -> !endpoint.equals(DEAD))
                 .forEach(endpoint -> run(administration -> administration.deleteEndpoint(kind(endpoint), endpoint)));

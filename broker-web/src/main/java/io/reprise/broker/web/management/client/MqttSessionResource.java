@@ -11,6 +11,8 @@ import io.reprise.broker.web.request.JsonFields;
 import io.reprise.broker.web.security.Roles;
 import io.reprise.broker.web.semp.AttributeTable;
 import io.reprise.broker.web.semp.Columns;
+import io.reprise.broker.web.semp.ListQuery;
+import io.reprise.broker.web.semp.Listing;
 import io.reprise.broker.web.semp.ObjectQuery;
 import io.reprise.broker.web.semp.Row;
 import io.reprise.broker.web.semp.SempResponses;
@@ -28,6 +30,7 @@ import java.io.InputStream;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Lists and deletes the MQTT sessions of a VPN. */
 @Path("SEMP/v2")
@@ -62,8 +65,7 @@ public final class MqttSessionResource extends EngineResource {
     @Path("monitor/" + COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam VpnCall call) {
-        return RowListing.respond(
-                call.semp(), COLUMNS, () -> sessions().list(call.vpn()), session -> row(call, session));
+        return ListQuery.respond(call.semp(), new SessionListing(call, sessions()));
     }
 
     @GET
@@ -96,6 +98,46 @@ public final class MqttSessionResource extends EngineResource {
             throw notFound(call, clientId);
         }
         return SempResponses.done(call.semp());
+    }
+
+    /** Reads only a page's sessions in full. The ids are read after the query has been validated. */
+    private static final class SessionListing implements Listing {
+        private final VpnCall call;
+        private final MqttSessions sessions;
+        private @Nullable List<String> clientIds;
+
+        SessionListing(VpnCall call, MqttSessions sessions) {
+            this.call = call;
+            this.sessions = sessions;
+        }
+
+        private List<String> clientIds() {
+            if (clientIds == null) {
+                clientIds = sessions.clientIds(call.vpn());
+            }
+            return clientIds;
+        }
+
+        @Override
+        public Columns columns() {
+            return COLUMNS;
+        }
+
+        @Override
+        public Batch readAfter(String afterName, int limit) {
+            List<Row> page = clientIds().stream()
+                    .dropWhile(id -> id.compareTo(afterName) <= 0)
+                    .flatMap(id -> sessions.find(call.vpn(), id).stream())
+                    .limit(limit)
+                    .map(session -> row(call, session))
+                    .toList();
+            return Batch.of(page, limit);
+        }
+
+        @Override
+        public int total() {
+            return clientIds().size();
+        }
     }
 
     private MqttSessions sessions() {
