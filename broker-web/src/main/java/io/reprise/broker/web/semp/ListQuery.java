@@ -8,6 +8,7 @@ import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.request.QueryParameters;
 import jakarta.ws.rs.core.Response;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,6 @@ public final class ListQuery {
     private static final Set<String> STANDARD_PARAMETERS = Set.of("count", "cursor", "where", "select");
     private static final int DEFAULT_COUNT = 10;
     private static final int MAX_COUNT = 100;
-    private static final int BATCH_SIZE = 200;
 
     private final SempCall call;
     private final QueryParameters parameters;
@@ -47,11 +47,14 @@ public final class ListQuery {
                 : Where.read(whereText, comparableColumns(all), problems);
         Map<String, String> indexed = whole.exactValues(all.indexedFields());
         this.where = whole.without(all.selectorFields().keySet()).without(indexed.keySet());
-        this.listing = all.narrowedTo(indexed).selecting(whole.asSelector(all.selectorFields(), problems));
+        Listing narrowed = all.narrowedTo(indexed).selecting(whole.asSelector(all.selectorFields(), problems));
         String selectText = parameters.get("select");
         this.select = selectText == null
-                ? Select.everything(listing.columns())
-                : Select.read(selectText, listing.columns(), problems);
+                ? Select.everything(narrowed.columns())
+                : Select.read(selectText, narrowed.columns(), problems);
+        Set<String> attributes = new HashSet<>(select.names());
+        attributes.addAll(where.attributes());
+        this.listing = narrowed.reducedTo(where, attributes);
     }
 
     /** Creates a listing from the collection's additional parameters, and adds any errors to {@code problems}. */
@@ -126,7 +129,7 @@ public final class ListQuery {
         boolean hasMore = collect(page);
         Map<String, Object> meta = new LinkedHashMap<>(listing.meta());
         if (where.isEverything() || listing.countsMatching()) {
-            meta.put("count", where.isEverything() ? listing.total() : countMatching());
+            meta.put("count", where.isEverything() ? listing.total() : listing.countMatching(where));
         }
         if (hasMore) {
             meta.put("paging", paging(page.get(page.size() - 1).name()));
@@ -172,7 +175,7 @@ public final class ListQuery {
     private boolean collect(List<Row> page) {
         String last = afterName;
         while (true) {
-            Listing.Batch batch = listing.readAfter(last, where.isEverything() ? count + 1 : BATCH_SIZE);
+            Listing.Batch batch = listing.readAfter(last, where.isEverything() ? count + 1 : Listing.BATCH_SIZE);
             for (Row row : batch.rows()) {
                 if (where.matches(row.attributes())) {
                     if (page.size() == count) {
@@ -185,20 +188,6 @@ public final class ListQuery {
                 return false;
             }
             last = batch.lastName();
-        }
-    }
-
-    private int countMatching() {
-        int matching = 0;
-        Listing.Batch batch = listing.readAfter("", BATCH_SIZE);
-        while (true) {
-            matching += (int) batch.rows().stream()
-                    .filter(row -> where.matches(row.attributes()))
-                    .count();
-            if (batch.atEnd()) {
-                return matching;
-            }
-            batch = listing.readAfter(batch.lastName(), BATCH_SIZE);
         }
     }
 

@@ -6,6 +6,9 @@ import java.util.Set;
 
 /** A collection that is read in batches, in name order unless the implementation defines another. */
 public interface Listing {
+    /** The rows that are read at a time to filter or count them. */
+    int BATCH_SIZE = 200;
+
     Columns columns();
 
     /** Returns the columns that {@code where} can filter on. These exclude the ones that {@link #loadDetails} adds. */
@@ -33,6 +36,11 @@ public interface Listing {
         return this;
     }
 
+    /** Returns a listing that may leave out the rows that do not match, and all attributes but these. */
+    default Listing reducedTo(Where where, Set<String> attributes) {
+        return this;
+    }
+
     /** Returns what the listing adds to the envelope's {@code meta}. */
     default Map<String, Object> meta() {
         return Map.of();
@@ -52,6 +60,20 @@ public interface Listing {
     Batch readAfter(String afterName, int limit);
 
     int total();
+
+    default int countMatching(Where where) {
+        int matching = 0;
+        Batch batch = readAfter("", BATCH_SIZE);
+        while (true) {
+            matching += (int) batch.rows().stream()
+                    .filter(row -> where.matches(row.attributes()))
+                    .count();
+            if (batch.atEnd()) {
+                return matching;
+            }
+            batch = readAfter(batch.lastName(), BATCH_SIZE);
+        }
+    }
 
     /**
      * Consecutive rows, without objects that were deleted while being read. {@code lastName} names the last object

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * {@code ==} or {@code !=}, {@code *} matches any characters. A backslash escapes a comma, an asterisk or a backslash.
  * Immutable.
  */
-final class Where {
+public final class Where {
     static final Where EVERYTHING = new Where(List.of());
 
     private static final Pattern COMPARISON = Pattern.compile("([A-Za-z0-9.]+)(==|!=|<=|>=|<|>)(.*)", Pattern.DOTALL);
@@ -29,7 +29,16 @@ final class Where {
         this.comparisons = comparisons;
     }
 
-    private record Comparison(String attribute, String operator, String operand) {}
+    private record Comparison(
+            String attribute,
+            String operator,
+            String operand,
+            Wildcard pattern,
+            @Nullable BigDecimal number) {
+        Comparison(String attribute, String operator, String operand) {
+            this(attribute, operator, operand, Wildcard.of(operand), Where.number(operand));
+        }
+    }
 
     static Where read(String text, Columns columns, Problems problems) {
         List<Comparison> result = new ArrayList<>();
@@ -47,7 +56,12 @@ final class Where {
         return new Where(result);
     }
 
-    boolean matches(Map<String, Object> row) {
+    /** Returns the names of the attributes that are compared. */
+    public Set<String> attributes() {
+        return comparisons.stream().map(Comparison::attribute).collect(Collectors.toSet());
+    }
+
+    public boolean matches(Map<String, Object> row) {
         return comparisons.stream().allMatch(comparison -> holds(comparison, row.get(comparison.attribute())));
     }
 
@@ -65,7 +79,8 @@ final class Where {
                     .filter(comparison -> comparison.attribute().equals(attribute))
                     .toList();
             if (own.size() == 1 && own.get(0).operator().equals("==")) {
-                Wildcard.of(own.get(0).operand())
+                own.get(0)
+                        .pattern()
                         .literal()
                         .filter(text -> !text.isEmpty())
                         .ifPresent(text -> values.put(attribute, text));
@@ -91,7 +106,7 @@ final class Where {
                     .map(text -> field + " " + Wildcard.of(text).asLike())
                     .collect(Collectors.joining(" OR ", equal ? "(" : "NOT (", ")"));
             // A missing header is listed as empty text, but is unknown to a selector.
-            boolean matchesMissing = Wildcard.of(comparison.operand()).matches("") == equal;
+            boolean matchesMissing = comparison.pattern().matches("") == equal;
             terms.add(matchesMissing ? "(" + like + " OR " + field + " IS NULL)" : like);
         }
         return String.join(" AND ", terms);
@@ -140,7 +155,7 @@ final class Where {
             problems.addInvalid(description, comparison.operator(), "== and != for a boolean");
             return false;
         }
-        if (type == Long.class && number(comparison.operand()) == null) {
+        if (type == Long.class && comparison.number() == null) {
             problems.addInvalid(description, "'" + comparison.operand() + "'", "a number");
             return false;
         }
@@ -152,14 +167,14 @@ final class Where {
             return false;
         }
         BigDecimal left = value instanceof Number ? number(value.toString()) : null;
-        BigDecimal right = number(comparison.operand());
+        BigDecimal right = comparison.number();
         if (left != null && right != null) {
             return satisfies(comparison.operator(), left.compareTo(right));
         }
         String text = String.valueOf(value);
         return switch (comparison.operator()) {
-            case "==" -> Wildcard.of(comparison.operand()).matches(text);
-            case "!=" -> !Wildcard.of(comparison.operand()).matches(text);
+            case "==" -> comparison.pattern().matches(text);
+            case "!=" -> !comparison.pattern().matches(text);
             default -> left == null && satisfies(comparison.operator(), text.compareTo(comparison.operand()));
         };
     }

@@ -2,17 +2,20 @@ package io.reprise.broker.web.management.endpoint;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
-import io.reprise.broker.model.management.EndpointView;
 import io.reprise.broker.web.management.VpnCall;
 import io.reprise.broker.web.semp.Columns;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 
 /** The management API's names for a kind of endpoint: its path segment and its name attribute. */
 public enum EndpointCollection {
     QUEUES("queues", "queueName", EndpointKind.QUEUE),
     TOPIC_ENDPOINTS("topicEndpoints", "topicEndpointName", EndpointKind.TOPIC_ENDPOINT);
+
+    private static final Function<EndpointCollection, Columns> SETTINGS =
+            precomputed(EndpointCollection::settingColumns);
 
     private final String segment;
     private final String nameAttribute;
@@ -50,20 +53,20 @@ public enum EndpointCollection {
 
     /** Returns the columns of an endpoint's configuration: names first, then settings. */
     public Columns columns() {
-        Columns result = Columns.none().and(VpnCall.VPN_NAME, String.class).and(nameAttribute, String.class);
-        for (Map.Entry<String, Object> setting :
-                EndpointSettings.defaults(kind).toMap().entrySet()) {
-            result = result.and(setting.getKey(), typeOf(setting.getKey(), setting.getValue()));
-        }
-        return result;
+        return Columns.none()
+                .and(VpnCall.VPN_NAME, String.class)
+                .and(nameAttribute, String.class)
+                .and(SETTINGS.apply(this));
     }
 
-    public Map<String, Object> attributes(String vpn, EndpointView view) {
-        Map<String, Object> result = new LinkedHashMap<>();
-        result.put(VpnCall.VPN_NAME, vpn);
-        result.put(nameAttribute, view.name());
-        result.putAll(view.settings().toMap());
-        return result;
+    Set<String> settingNames() {
+        return SETTINGS.apply(this).names();
+    }
+
+    private Columns settingColumns() {
+        Map<String, Class<?>> types = new LinkedHashMap<>();
+        EndpointSettings.defaults(kind).toMap().forEach((name, value) -> types.put(name, typeOf(name, value)));
+        return new Columns(types);
     }
 
     /** {@code prefetch} is the only attribute that can be either a number or a keyword. */

@@ -7,6 +7,7 @@ import io.reprise.broker.web.request.QueryParameters;
 import io.reprise.broker.web.semp.Columns;
 import io.reprise.broker.web.semp.Listing;
 import io.reprise.broker.web.semp.Row;
+import io.reprise.broker.web.semp.Where;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -59,10 +60,10 @@ record EndpointSearch(EndpointListing all, NavigableMap<String, EndpointView> by
 
     private static Listing ranked(EndpointListing all, String search, ToLongFunction<EndpointView> rank) {
         NavigableMap<String, EndpointView> matches = new TreeMap<>();
-        for (EndpointView view : all.vpn().endpoints(all.kind(), "", Integer.MAX_VALUE)) {
+        for (EndpointView view : all.views()) {
             if (view.name().toLowerCase(Locale.ROOT).contains(search)) {
-                EndpointListing.ignoreNotFound(
-                        () -> matches.put(HexFormat.of().toHexDigits(rank.applyAsLong(view)) + view.name(), view));
+                EndpointListing.unlessDeleted(view, rank::applyAsLong)
+                        .ifPresent(value -> matches.put(HexFormat.of().toHexDigits(value) + view.name(), view));
             }
         }
         return new EndpointSearch(all, matches);
@@ -71,6 +72,16 @@ record EndpointSearch(EndpointListing all, NavigableMap<String, EndpointView> by
     @Override
     public Columns columns() {
         return all.columns();
+    }
+
+    @Override
+    public Listing reducedTo(Where where, Set<String> attributes) {
+        return new EndpointSearch(all.reducedTo(where, attributes), byPosition);
+    }
+
+    @Override
+    public int countMatching(Where where) {
+        return all.countMatching(where, byPosition.values());
     }
 
     @Override
@@ -83,8 +94,7 @@ record EndpointSearch(EndpointListing all, NavigableMap<String, EndpointView> by
                 return new Batch(rows, last, false);
             }
             last = match.getKey();
-            EndpointListing.ignoreNotFound(
-                    () -> rows.add(all.toRow().apply(match.getValue()).withName(match.getKey())));
+            all.row(match.getValue()).ifPresent(row -> rows.add(row.withName(match.getKey())));
         }
         return new Batch(rows, last, true);
     }

@@ -32,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /** The monitor API for endpoints: their configuration, {@link EndpointStatistics} and replay status. */
 @Path("SEMP/v2")
@@ -40,18 +41,26 @@ public final class MonitorEndpoints extends EngineResource {
     private static final String COLLECTION = "monitor/msgVpns/{vpn}/{collection:queues|topicEndpoints}";
     private static final int MAX_READS = 5;
     private static final String BIND_COUNT = "bindCount";
+    private static final String FLOW_COUNT = "txFlows.count";
+    private static final String SUBSCRIPTION_COUNT = "subscriptions.count";
+    private static final String DURABLE = "durable";
+    private static final String SPOOLED_COUNT = "spooledMsgCount";
 
-    public static final Columns REPLAY_COLUMNS =
-            Columns.none().andComponentsOf(EndpointReplayStatistics.class).and(BIND_COUNT, Long.class);
+    private static final Columns STATISTICS = Columns.none().andComponentsOf(EndpointStatistics.class);
+    private static final Columns CONDITION = Columns.none().andComponentsOf(ConditionFields.class);
+    private static final Columns REPLAY = Columns.none().andComponentsOf(EndpointReplayStatistics.class);
+    private static final Columns TRAFFIC = Columns.none().and(Statistic.ofEndpoints());
+    private static final Columns COUNTS =
+            Columns.none().and(CollectionCounts.MSGS, Long.class).and(FLOW_COUNT, Long.class);
+
+    public static final Columns REPLAY_COLUMNS = REPLAY.and(BIND_COUNT, Long.class);
 
     @GET
     @Path(COLLECTION)
     @RolesAllowed({Roles.ADMIN, Roles.OPERATOR, Roles.MONITOR})
     public Response list(@BeanParam EndpointCall call) {
         VpnEndpoints vpn = routing.endpoints(call.managementCaller());
-        VpnTraffic traffic = broker().administration(call.vpn()).traffic();
-        EndpointListing all = new EndpointListing(
-                vpn, call.kind(), columns(call.collection()), view -> row(call, vpn, traffic, view));
+        EndpointListing all = new EndpointListing(vpn, rows(call, vpn));
         return ListQuery.respond(
                 call.semp(),
                 EndpointSearch.PARAMETERS,
@@ -64,8 +73,8 @@ public final class MonitorEndpoints extends EngineResource {
     public Response read(@BeanParam EndpointCall call) {
         ObjectQuery query = ObjectQuery.read(call.semp(), columns(call.collection()));
         VpnEndpoints vpn = routing.endpoints(call.managementCaller());
-        VpnTraffic traffic = broker().administration(call.vpn()).traffic();
-        return query.respond(ReadStart.asOneRead(() -> row(call, vpn, traffic, call.requireEndpoint(vpn))))
+        EndpointRows rows = rows(call, vpn);
+        return query.respond(ReadStart.asOneRead(() -> rows.of(call.requireEndpoint(vpn))))
                 .build();
     }
 
@@ -90,37 +99,64 @@ public final class MonitorEndpoints extends EngineResource {
     public static Columns columns(EndpointCollection collection) {
         return collection
                 .columns()
-                .andComponentsOf(EndpointStatistics.class)
-                .andComponentsOf(ConditionFields.class)
-                .andComponentsOf(EndpointReplayStatistics.class)
-                .and(Statistic.ofEndpoints())
-                .and("durable", Boolean.class)
-                .and(CollectionCounts.MSGS, Long.class)
-                .and("txFlows.count", Long.class)
-                .and("subscriptions.count", Long.class);
+                .and(STATISTICS)
+                .and(CONDITION)
+                .and(REPLAY)
+                .and(TRAFFIC)
+                .and(DURABLE, Boolean.class)
+                .and(COUNTS)
+                .and(SUBSCRIPTION_COUNT, Long.class);
     }
 
-    private Row row(EndpointCall call, VpnEndpoints vpn, VpnTraffic vpnTraffic, EndpointView view) {
-        Map<String, Object> attributes = call.collection().attributes(call.vpn(), view);
-        Counts counts = readCounts(call, vpn, view);
-        EndpointStatistics statistics = counts.statistics();
-        StatisticsAttributes.addTo(attributes, statistics);
-        StatisticsAttributes.addTo(attributes, ConditionFields.of(view, vpn.endpointHealth(view.kind(), view.name())));
-        StatisticsAttributes.addTo(attributes, EndpointReplayStatistics.of(counts.replay()));
-        Map<Statistic, Long> traffic = vpnTraffic.ofEndpoint(view.kind(), view.name());
-        StatisticsAttributes.addTo(attributes, traffic);
-        if (call.semp().isAtRoot()) {
-            // In SEMP this is a counter, and the depth is msgs.count.
-            attributes.put("spooledMsgCount", Objects.requireNonNull(traffic.get(Statistic.RX_MSG_COUNT)));
+    private EndpointRows rows(EndpointCall call, VpnEndpoints vpn) {
+        VpnTraffic traffic = broker().administration(call.vpn()).traffic();
+        EndpointRows rows = new EndpointRows(call, "monitor", columns(call.collection()))
+                .and(REPLAY.names(), (view, row) -> readCounts(call, vpn, view).addTo(row))
+                .and(STATISTICS.and(COUNTS).names(), (view, row) -> addMissingStatistics(row, vpn, view))
+                .and(
+                        CONDITION.names(),
+                        (view, row) -> StatisticsAttributes.addTo(
+                                row, ConditionFields.of(view, vpn.endpointHealth(view.kind(), view.name()))))
+                .and(
+                        TRAFFIC.names(),
+                        (view, row) -> StatisticsAttributes.addTo(row, traffic.ofEndpoint(view.kind(), view.name())))
+                .and(Set.of(DURABLE), (view, row) -> row.put(DURABLE, !EndpointName.isTemporary(view.name())))
+                .and(
+                        Set.of(SUBSCRIPTION_COUNT),
+                        (view, row) -> row.put(
+                                SUBSCRIPTION_COUNT, (long) view.subscriptions().size()));
+        // In SEMP this is a counter, and the depth is msgs.count.
+        return call.semp().isAtRoot()
+                ? rows.and(
+                        Set.of(SPOOLED_COUNT), (view, row) -> row.put(SPOOLED_COUNT, receivedCount(row, traffic, view)))
+                : rows;
+    }
+
+    private static Object receivedCount(Map<String, Object> row, VpnTraffic traffic, EndpointView view) {
+        return Objects.requireNonNullElseGet(
+                row.get(Statistic.RX_MSG_COUNT.attribute()),
+                () -> traffic.ofEndpoint(view.kind(), view.name()).get(Statistic.RX_MSG_COUNT));
+    }
+
+    /** A row with the replay's status has the statistics that agree with it. */
+    private static void addMissingStatistics(Map<String, Object> row, VpnEndpoints vpn, EndpointView view) {
+        if (!row.containsKey(BIND_COUNT)) {
+            addStatistics(row, vpn.endpointStatistics(view.kind(), view.name()));
         }
-        attributes.put("durable", !EndpointName.isTemporary(view.name()));
-        attributes.put(CollectionCounts.MSGS, statistics.spooledMsgCount());
-        attributes.put("txFlows.count", (long) statistics.bindCount());
-        attributes.put("subscriptions.count", (long) view.subscriptions().size());
-        return new Row(view.name(), attributes, call.links("monitor", view.name()));
     }
 
-    private record Counts(ReplayStatus replay, EndpointStatistics statistics) {}
+    private static void addStatistics(Map<String, Object> row, EndpointStatistics statistics) {
+        StatisticsAttributes.addTo(row, statistics);
+        row.put(CollectionCounts.MSGS, statistics.spooledMsgCount());
+        row.put(FLOW_COUNT, (long) statistics.bindCount());
+    }
+
+    private record Counts(ReplayStatus replay, EndpointStatistics statistics) {
+        void addTo(Map<String, Object> row) {
+            addStatistics(row, statistics);
+            StatisticsAttributes.addTo(row, EndpointReplayStatistics.of(replay));
+        }
+    }
 
     /**
      * Reads the statistics between two equal readings of the replay's progress. If a replay advances too fast for that, its status is the

@@ -10,8 +10,8 @@ import io.reprise.broker.model.spi.BrokerSpi;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
 import io.reprise.broker.web.management.endpoint.EndpointListing;
+import io.reprise.broker.web.management.endpoint.EndpointRows;
 import io.reprise.broker.web.semp.Listing;
-import io.reprise.broker.web.semp.Row;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 record EndpointSpool(EndpointCall call, VpnEndpoints vpn, BrokerSpi broker) implements Spool<EndpointSettings> {
     @Override
     public Listing list() {
-        return new EndpointListing(vpn, call.kind(), call.collection().columns().andTypesOf(sempDefaults()), this::row);
+        return new EndpointListing(vpn, rows());
     }
 
     @Override
@@ -80,16 +80,12 @@ record EndpointSpool(EndpointCall call, VpnEndpoints vpn, BrokerSpi broker) impl
     }
 
     private Stored<EndpointSettings> stored(EndpointView view) {
-        return new Stored<>(row(view), view.settings(), view.version(), view.subscriptions());
+        return new Stored<>(rows().of(view), view.settings(), view.version(), view.subscriptions());
     }
 
-    private Row row(EndpointView view) {
-        Map<String, Object> attributes = call.collection().attributes(call.vpn(), view);
-        attributes.putAll(sempDefaults());
-        return new Row(view.name(), attributes, call.links("config", view.name()));
-    }
-
-    private Map<String, Object> sempDefaults() {
-        return call.semp().sempDefaults(call.kind().text());
+    private EndpointRows rows() {
+        Map<String, Object> sempDefaults = call.semp().sempDefaults(call.kind().text());
+        return new EndpointRows(call, "config", call.collection().columns().andTypesOf(sempDefaults))
+                .and(sempDefaults.keySet(), (view, row) -> row.putAll(sempDefaults));
     }
 }
