@@ -43,6 +43,18 @@ class IncidentAnswersTest {
     }
 
     @Test
+    void suggestsTheOptionForATopicEndpointOnlyIfAQueueWasSearched() {
+        broker.answerSemp("monitor/msgVpns/default/queues/", "{'deadMsgQueue':'d'}")
+                .answerSemp("monitor/msgVpns/default/topicEndpoints/queue", "{'deadMsgQueue':'d'}")
+                .answer(MONITOR + "queues/d/", 200, request -> "{\"data\":[],\"meta\":{\"count\":0}}");
+
+        assertThat(broker.run(5, "dead retry queue --cause a")).contains("add --topic-endpoint");
+        assertThat(broker.run(5, "dead retry queue --cause a --topic-endpoint")).doesNotContain("add --topic-endpoint");
+        assertThat(broker.run(5, "dead delete queue --cause a --topic-endpoint"))
+                .doesNotContain("add --topic-endpoint");
+    }
+
+    @Test
     void causesWaitForTheWholeCount() {
         AtomicInteger left = new AtomicInteger(4);
         answerCounts(() -> Math.max(0, left.decrementAndGet()));

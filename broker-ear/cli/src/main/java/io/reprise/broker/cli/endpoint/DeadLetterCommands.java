@@ -167,7 +167,7 @@ public record DeadLetterCommands(Session session) {
         if (counted.count() == 0) {
             throw ExitCode.NOT_FOUND.failure("No dead messages have the cause '" + id + "'. See "
                     + session.mention("dead causes") + "."
-                    + (source.origin().containsValue("queue") ? " For a topic endpoint's, add --topic-endpoint." : ""));
+                    + (source.isOfQueue() ? " For a topic endpoint's, add --topic-endpoint." : ""));
         }
         return counted;
     }

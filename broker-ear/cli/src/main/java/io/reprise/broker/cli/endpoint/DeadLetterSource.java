@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record DeadLetterSource(Endpoint deadQueue, Map<String, String> origin) {
     private static final String NAME = "deathEndpointName";
     private static final String TYPE = "deathEndpointType";
+    private static final String QUEUE = "queue";
     private static final String TOPIC_ENDPOINT = "topicEndpoint";
 
     /**
@@ -67,8 +68,13 @@ public record DeadLetterSource(Endpoint deadQueue, Map<String, String> origin) {
 
     private static DeadLetterSource on(String deadQueue, Endpoint endpoint) {
         Map<String, String> origin = new LinkedHashMap<>(Map.of(NAME, endpoint.name()));
-        origin.put(TYPE, endpoint.kind() == Endpoint.Kind.QUEUE ? "queue" : TOPIC_ENDPOINT);
+        origin.put(TYPE, endpoint.kind() == Endpoint.Kind.QUEUE ? QUEUE : TOPIC_ENDPOINT);
         return new DeadLetterSource(Endpoint.queue(deadQueue), origin);
+    }
+
+    /** Whether these are only the dead letters of a queue, beside which a topic endpoint may have the same name. */
+    boolean isOfQueue() {
+        return QUEUE.equals(origin.get(TYPE));
     }
 
     /** Returns the condition for a list, or null for all dead letters. */
