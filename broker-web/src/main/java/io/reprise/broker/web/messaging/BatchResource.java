@@ -153,6 +153,9 @@ public final class BatchResource extends EngineResource {
         if (stored.messages() > 0) {
             result.put("firstMsgId", stored.firstMsgId());
         }
+        if (stored.discarded() > 0) {
+            result.put("discardedMsgCount", stored.discarded());
+        }
         return Response.ok(JsonText.writeObject(result), MediaType.APPLICATION_JSON_TYPE)
                 .build();
     }

@@ -54,6 +54,15 @@ class BatchResourceTest {
         assertThat(spooled()).isEqualTo(2);
     }
 
+    @Test
+    void countsTheMessagesThatAQueueDidNotKeep() {
+        server.engine().changeEndpoint(EndpointKind.QUEUE, "q", Map.of("selector", "n = 5"));
+
+        TestResponse answer = post(GOOD, "{'destination':'/QUEUE/q','body':'kept','properties':{'n':5}}");
+
+        assertThat(answer.text()).contains("\"publishedMsgCount\":2", "\"discardedMsgCount\":1");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

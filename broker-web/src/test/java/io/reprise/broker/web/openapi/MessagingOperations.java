@@ -239,6 +239,9 @@ final class MessagingOperations {
                 Fields.of("The result of a batch.")
                         .number("publishedMsgCount", "The messages that were stored.")
                         .number("duplicateMsgCount", "The messages that were already stored.")
+                        .number(
+                                "discardedMsgCount",
+                                "Those of the stored messages that were sent to a queue, and kept by no endpoint. Absent if 0.")
                         .number("firstMsgId", "The id of the first stored message, if any. The others follow it.")
                         .schema());
         schemas.put(

@@ -4,7 +4,6 @@ import io.reprise.broker.cli.connection.BrokerHttp;
 import io.reprise.broker.cli.connection.Session;
 import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
-import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.json.MessageLine;
 import io.reprise.broker.model.json.MessageLineReader;
@@ -15,7 +14,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,9 +23,8 @@ final class FilePublisher {
     private final Path file;
     private final @Nullable TopicName destination;
     private final MessageBatch batch = new MessageBatch();
+    private final PublishCounts counts = new PublishCounts();
     private long total;
-    private long published;
-    private long duplicates;
 
     /** The first line that is not known to be published. */
     private long pendingLine = 1;
@@ -51,13 +48,9 @@ final class FilePublisher {
         } catch (CommandFailure failure) {
             throw failure.exitCode()
                     .failure("Stopped at line %d, with %d published before it: %s"
-                            .formatted(pendingLine, published, failure.getMessage()));
+                            .formatted(pendingLine, counts.published(), failure.getMessage()));
         }
-        JsonObject result = Fields.object(Map.of("publishedMsgCount", published, "duplicateMsgCount", duplicates));
-        session.print(
-                result,
-                "Published " + Fields.messages(result, "publishedMsgCount") + "."
-                        + (duplicates == 0 ? "" : " The broker dropped " + duplicates + " that it already had."));
+        counts.report(session, "");
     }
 
     private void read(Consumer<MessageLine> action) {
@@ -85,10 +78,10 @@ final class FilePublisher {
         }
         flush();
         pendingLine = line.number();
-        boolean duplicate = session.http()
-                .upload("/rest/upload/" + BrokerHttp.encode(session.vpn()), line.openRequest())
-                .containsKey("duplicate");
-        count(duplicate ? 0 : 1, duplicate ? 1 : 0, line.number());
+        count(
+                1,
+                session.http().upload("/rest/upload/" + BrokerHttp.encode(session.vpn()), line.openRequest()),
+                line.number());
     }
 
     private void flush() {
@@ -99,23 +92,21 @@ final class FilePublisher {
         pendingLine = entries.get(0).line();
         MessageBatch.trySend(session, entries)
                 .ifPresentOrElse(
-                        result -> count(result, entries.get(entries.size() - 1).line()),
+                        result -> count(
+                                entries.size(),
+                                result,
+                                entries.get(entries.size() - 1).line()),
                         () -> entries.forEach(this::sendAlone));
     }
 
     private void sendAlone(MessageBatch.Entry entry) {
         pendingLine = entry.line();
-        count(MessageBatch.sendAlone(session, entry.message()), entry.line());
+        count(1, MessageBatch.sendAlone(session, entry.message()), entry.line());
     }
 
-    private void count(JsonObject result, long lastLine) {
-        count(Fields.number(result, "publishedMsgCount"), Fields.number(result, "duplicateMsgCount"), lastLine);
-    }
-
-    private void count(long stored, long dropped, long lastLine) {
-        published += stored;
-        duplicates += dropped;
+    private void count(int messages, JsonObject response, long lastLine) {
+        counts.add(messages, response);
         pendingLine = lastLine + 1;
-        session.terminal().progress(published + duplicates, total, published + " of " + total + " messages");
+        session.terminal().progress(counts.sent(), total, counts.published() + " of " + total + " messages");
     }
 }

@@ -6,7 +6,6 @@ import io.reprise.broker.cli.connection.BrokerHttp;
 import io.reprise.broker.cli.connection.Session;
 import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
-import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.json.MessageDocument;
 import io.reprise.broker.model.message.BodyKind;
@@ -81,7 +80,7 @@ public final class PublishCommand implements Runnable {
     private final Session session;
     private final MessageBatch batch = new MessageBatch();
     private final Map<String, Object> propertyValues = new LinkedHashMap<>();
-    private long published;
+    private final PublishCounts counts = new PublishCounts();
     private long currentLine;
 
     public PublishCommand(Session session) {
@@ -109,12 +108,8 @@ public final class PublishCommand implements Runnable {
         } else {
             publishLines();
         }
-        JsonObject result = Fields.object(Map.of("publishedMsgCount", published));
-        session.print(
-                result,
-                "Published " + Fields.messages(result, "publishedMsgCount") + " to " + (toQueue ? "queue " : "topic ")
-                        + destination + ".");
-        if (!toQueue && !retain && published > 0) {
+        counts.report(session, " to " + (toQueue ? "queue " : "topic ") + destination);
+        if (!toQueue && !retain && counts.published() > 0) {
             new QueueHint(session).offer(destination);
         }
     }
@@ -163,7 +158,7 @@ public final class PublishCommand implements Runnable {
         } catch (CommandFailure failure) {
             throw failure.exitCode()
                     .failure("Stopped at line %d, with %d published before it: %s"
-                            .formatted(currentLine, published, failure.getMessage()));
+                            .formatted(currentLine, counts.published(), failure.getMessage()));
         }
     }
 
@@ -218,8 +213,9 @@ public final class PublishCommand implements Runnable {
             return;
         }
         currentLine = entries.get(0).line();
-        if (MessageBatch.trySend(session, entries).isPresent()) {
-            published += entries.size();
+        Optional<JsonObject> response = MessageBatch.trySend(session, entries);
+        if (response.isPresent()) {
+            counts.add(entries.size(), response.get());
             return;
         }
         for (MessageBatch.Entry entry : entries) {
@@ -231,11 +227,10 @@ public final class PublishCommand implements Runnable {
     /** A property's name never becomes a header's name, which a proxy may change or drop. */
     private void publish(byte[] body, String defaultType) {
         Optional<Message> document = properties.isEmpty() ? Optional.empty() : forBatch(body, defaultType);
-        document.ifPresentOrElse(message -> MessageBatch.sendAlone(session, message), () -> post(body, defaultType));
-        published++;
+        counts.add(1, document.isPresent() ? MessageBatch.sendAlone(session, document.get()) : post(body, defaultType));
     }
 
-    private void post(byte[] body, String defaultType) {
+    private JsonObject post(byte[] body, String defaultType) {
         Map<String, String> headers =
                 new LinkedHashMap<>(Map.of("Content-Type", contentType == null ? defaultType : contentType));
         if (!properties.isEmpty()) {
@@ -250,7 +245,7 @@ public final class PublishCommand implements Runnable {
         String prefix = retain
                 ? "/rest/produce?vpn=" + vpn + "&subject="
                 : "/rest/v1/" + vpn + (toQueue ? "/QUEUE/" : "/TOPIC/");
-        session.http()
+        return session.http()
                 .send("POST", prefix + BrokerHttp.encode(destination), headers, body)
                 .json();
     }
