@@ -194,7 +194,15 @@ final class EndpointSteps {
             List<ExpectedCopy> free = endpoint.copies.stream()
                     .filter(copy -> !copy.isTaken() && selection.selects(copy))
                     .toList();
-            long done = deadLetter ? messages.deadLetter(selection.text) : messages.delete(selection.text);
+            long oldestMillis = endpoint.copies.stream()
+                    .mapToLong(copy -> copy.sent.sentMillis())
+                    .min()
+                    .orElseThrow();
+            // No message of a trace has a timestamp, so selectors must read its time of arrival.
+            long purged = messages.delete("JMSTimestamp < " + oldestMillis);
+            Violation.check(purged == 0, "purge by age", "deleted %d newer messages", purged);
+            String selector = selection == Selection.ALL ? "" : selection.text + " AND JMSTimestamp >= " + oldestMillis;
+            long done = deadLetter ? messages.deadLetter(selector) : messages.delete(selector);
             Violation.check(done == free.size(), "message action", "affected %d messages instead of %s", done, free);
             free.forEach(deadLetter ? endpoint::deadLetter : endpoint::remove);
         }

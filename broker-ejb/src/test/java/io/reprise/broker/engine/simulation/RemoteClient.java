@@ -2,7 +2,6 @@ package io.reprise.broker.engine.simulation;
 
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.spi.consumer.ConnectionEnd;
-import io.reprise.broker.model.spi.consumer.CreditReceiver;
 import io.reprise.broker.model.spi.consumer.DeliveryAction;
 import io.reprise.broker.model.spi.consumer.NetworkReceiver;
 import java.util.List;
@@ -30,7 +29,7 @@ final class RemoteClient extends ReceiverClient {
     }
 
     @Override
-    CreditReceiver receiver() {
+    NetworkReceiver receiver() {
         return receiver;
     }
 

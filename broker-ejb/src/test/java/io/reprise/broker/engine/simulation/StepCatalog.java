@@ -111,6 +111,7 @@ final class StepCatalog {
         PageOutIndex.insert(steps, STEPS, new RandomChoices(seed * 0xD6E8FEB86659FD93L));
         LiveSteps.DeleteSnapshot.insert(steps, STEPS, new RandomChoices(seed * 0xA0761D6478BD642FL));
         SendThenRead.insert(steps, STEPS, new RandomChoices(seed * 0xE7037ED1A0B428DBL));
+        UnencodableSteps.insert(steps, STEPS, new RandomChoices(seed * 0x8EBC6AF09C88C6E3L));
         if (choices.uses("direct snapshots")) {
             steps.addAll(LiveSteps.returnsAfterDirectSnapshots(choices));
         }
