@@ -9,12 +9,17 @@ import io.reprise.broker.model.message.DeliveryMode;
 import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.selector.SelectorParser;
 import io.reprise.broker.model.spi.ArrivedMessage;
+import io.reprise.broker.model.spi.artemis.CoreFilter;
 import io.reprise.broker.model.topic.TopicName;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -289,6 +294,27 @@ class SelectorTest {
         String text = nesting.repeat((SelectorParser.MAX_LENGTH - 10) / nesting.length()) + "n = 5";
 
         assertThatThrownBy(() -> Selector.compile(text)).hasMessageContaining("nested more than 200 deep");
+    }
+
+    /** The last line end decides which pairs of minus signs begin a comment. */
+    @Tag("bench")
+    @ParameterizedTest
+    @ValueSource(strings = {"-", "--\n", "- ", "-1"})
+    void aSelectorFullOfMinusSignsIsParsedInLinearTime(String part) {
+        String signs = part.repeat(240_000 / part.length());
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        long startNanos = threads.getCurrentThreadCpuTime();
+
+        for (String text : List.of(signs, "n = " + signs + "5", "\nn = " + signs + "5", "n = " + signs + "\n5")) {
+            try {
+                Selector.compile(CoreFilter.toSelector(text));
+            } catch (BrokerException refused) {
+                assertThat(refused.code()).isEqualTo(ErrorCode.INVALID_SELECTOR);
+            }
+        }
+
+        assertThat(Duration.ofNanos(threads.getCurrentThreadCpuTime() - startNanos))
+                .isLessThan(Duration.ofSeconds(1));
     }
 
     @Test

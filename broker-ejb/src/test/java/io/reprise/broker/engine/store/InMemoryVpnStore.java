@@ -54,6 +54,7 @@ public final class InMemoryVpnStore implements VpnStore {
     private final String vpn;
     private final InstantSource clock;
     private volatile Runnable appendDelay = () -> {};
+    private volatile Runnable readDelay = () -> {};
     private final StoreRows rows;
     private final long epoch;
     private final long openingCommitNo;
@@ -171,6 +172,11 @@ public final class InMemoryVpnStore implements VpnStore {
     /** Makes each append run this first. */
     public void slowAppends(Runnable delay) {
         appendDelay = delay;
+    }
+
+    /** Makes each read run this first. */
+    public void slowReads(Runnable delay) {
+        readDelay = delay;
     }
 
     /** Makes the next append return {@code REFUSED}. */
@@ -754,6 +760,7 @@ public final class InMemoryVpnStore implements VpnStore {
     }
 
     private <T> T read(Supplier<T> reading) {
+        readDelay.run();
         return runWithFaults(Call.READ, reading);
     }
 

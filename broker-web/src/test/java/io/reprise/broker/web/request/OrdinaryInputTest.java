@@ -14,6 +14,7 @@ import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestResponse;
 import java.io.IOException;
 import java.net.URLEncoder;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -199,5 +200,24 @@ class OrdinaryInputTest {
     void explainsABodyOverTheLimit() {
         assertThat(admin().json("POST", QUEUES, " ".repeat(1 << 20) + "{}").sempDescription())
                 .contains("too large", "1048576 bytes");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            POST | rest/v1/default                         | application/json             | {'messages':[{'body':%s}]}
+            POST | rest/upload/default                     | application/octet-stream     | {'properties':%s}
+            POST | rest/v1/default/QUEUE/q                 | application/cloudevents+json | {'specversion':'1.0','data':%s}
+            POST | SEMP/v2/config/msgVpns/default/queues   | application/json             | {'queueName':%s}
+            PUT  | SEMP/v2/config/definitions              | application/json             | {'msgVpns':%s}
+            """)
+    void refusesDeeplyNestedJsonByName(String method, String path, String type, String template) {
+        for (String nested : List.of("[".repeat(990) + "]".repeat(990), "{'a':".repeat(990) + "1" + "}".repeat(990))) {
+            String json = template.formatted(nested).replace('\'', '"');
+
+            TestResponse answer = admin().call(method, path, BodyPublishers.ofString(json), "Content-Type", type);
+
+            assertThat(answer.status()).as(answer.text()).isEqualTo(400);
+            assertThat(answer.text()).contains("nested more than 200 deep");
+        }
     }
 }
