@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -54,6 +55,10 @@ public final class MockBroker implements AfterEachCallback {
 
     /** Answers the requests whose path begins like this. The longest match applies. */
     public MockBroker answer(String path, int status, Function<Request, String> body) {
+        return answer(path, request -> status, body);
+    }
+
+    public MockBroker answer(String path, ToIntFunction<Request> status, Function<Request, String> body) {
         server.createContext(path, exchange -> {
             Request request = new Request(
                     exchange.getRequestMethod(),
@@ -66,7 +71,7 @@ public final class MockBroker implements AfterEachCallback {
             if (!majorVersion.isEmpty()) {
                 exchange.getResponseHeaders().add(BuildInfo.MAJOR_VERSION_HEADER, majorVersion);
             }
-            exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
+            exchange.sendResponseHeaders(status.applyAsInt(request), bytes.length == 0 ? -1 : bytes.length);
             if (bytes.length > 0) {
                 exchange.getResponseBody().write(bytes);
             }

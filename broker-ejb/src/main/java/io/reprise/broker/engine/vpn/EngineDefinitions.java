@@ -76,11 +76,13 @@ record EngineDefinitions(Vpns vpns, InstantSource clock) implements BrokerDefini
         if (options.onConflict() == OnConflict.MERGE) {
             return merge(document, options);
         }
+        LossLimit limit = LossLimit.of(options);
         List<DefinitionProblem> problems = new ArrayList<>(document.problems());
         // The unreadable parts of the document are unknown, so nothing may be deleted for being absent from it.
         ImportOptions planOptions = problems.isEmpty()
                 ? options
-                : new ImportOptions(options.dryRun(), false, false, options.onConflict(), options.expected());
+                : new ImportOptions(
+                        options.dryRun(), false, false, options.onConflict(), options.expected(), options.lossLimit());
         List<PlannedVpnImport> planned = new ArrayList<>();
         for (VpnDefinition read : document.readable().vpns()) {
             VpnDefinition vpn = overExisting(read, document, options);
@@ -91,14 +93,18 @@ record EngineDefinitions(Vpns vpns, InstantSource clock) implements BrokerDefini
         ImportConsequences consequences = new ImportConsequences(vpns);
         planned.forEach(each -> consequences.add(each.vpn(), each.plan().changes(), each.isNew()));
         boolean applied = problems.isEmpty() && !options.dryRun();
+        List<DataLoss> losses = consequences.losses();
         if (applied) {
+            limit.require(losses);
             apply(planned, options);
         }
         return new ImportPlan(
                 applied,
                 planned.stream().flatMap(each -> each.plan().changes().stream()).toList(),
                 List.copyOf(problems),
-                consequences.losses(),
+                losses.stream().map(limit::announce).toList(),
+                limit.raisedTo(losses),
+                losses.stream().anyMatch(limit::isExceededBy),
                 consequences.warnings());
     }
 
@@ -132,7 +138,8 @@ record EngineDefinitions(Vpns vpns, InstantSource clock) implements BrokerDefini
                         options.prune(),
                         options.pruneMessages(),
                         OnConflict.REPLACE,
-                        Optional.of(current)));
+                        Optional.of(current),
+                        options.lossLimit()));
     }
 
     private Definitions exportExisting(List<VpnDefinition> wanted) {

@@ -24,10 +24,7 @@ final class ImportConsequences {
     }
 
     void add(VpnDefinition vpn, List<PlannedChange> changes, boolean isNew) {
-        changes.stream()
-                .filter(change -> change.messages() > 0)
-                .map(ImportConsequences::ofDeletion)
-                .forEach(losses::add);
+        losses.addAll(ofDeletions(changes));
         List<PlannedChange> changed = changes.stream()
                 .filter(change -> change.action() == PlannedAction.CHANGE)
                 .toList();
@@ -42,6 +39,13 @@ final class ImportConsequences {
                     .ifPresent(broken -> warnings.add("VPN '" + vpn.name() + "': " + broken + "."));
         }
         warnings.addAll(ImportWarnings.of(vpn, changes));
+    }
+
+    static List<DataLoss> ofDeletions(List<PlannedChange> changes) {
+        return changes.stream()
+                .filter(change -> change.messages() > 0)
+                .map(ImportConsequences::ofDeletion)
+                .toList();
     }
 
     private static DataLoss ofDeletion(PlannedChange change) {

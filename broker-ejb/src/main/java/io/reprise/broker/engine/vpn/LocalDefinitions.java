@@ -79,9 +79,13 @@ record LocalDefinitions(VpnSupervisor supervisor) implements VpnDefinitions {
     @Override
     public void apply(VpnDefinition wanted, ImportOptions options, VpnImportPlan plan, boolean isNew) {
         VpnCore core = supervisor.epoch().core();
+        LossLimit limit = LossLimit.of(options);
         core.configure(state -> {
                     ConfigurationDraft draft = ConfigurationDraft.of(core, state);
-                    requireSame(plan, VpnImport.plan(draft, wanted, options), isNew);
+                    VpnImportPlan now = VpnImport.plan(draft, wanted, options);
+                    requireSame(plan, now, isNew);
+                    // No message can arrive between this count and the deletion.
+                    limit.require(ImportConsequences.ofDeletions(now.changes()));
                     return draft.plan(core);
                 })
                 .await()

@@ -2,10 +2,13 @@ package io.reprise.broker.engine.vpn;
 
 import static io.reprise.broker.model.testing.Waits.SOON_SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.fixture.DefinitionTexts;
 import io.reprise.broker.model.definition.EndpointDefinition;
+import io.reprise.broker.model.definition.ImportOptions;
 import io.reprise.broker.model.definition.ImportPlan;
+import io.reprise.broker.model.definition.OnConflict;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.endpoint.EndpointSettings;
@@ -16,6 +19,7 @@ import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.vpn.VpnName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,6 +37,7 @@ class DefinitionsRaceTest {
     private final TestVpn broker = TestVpn.start();
     private final AtomicInteger applied = new AtomicInteger();
     private final AtomicInteger refused = new AtomicInteger();
+    private volatile Runnable onLookup = () -> {};
 
     @AfterEach
     void close() {
@@ -43,6 +48,7 @@ class DefinitionsRaceTest {
             new EngineDefinitions.Vpns() {
                 @Override
                 public @Nullable VpnSupervisor find(String name) {
+                    onLookup.run();
                     return broker.supervisor;
                 }
 
@@ -134,6 +140,24 @@ class DefinitionsRaceTest {
         assertThat(versions)
                 .as("each change and each import is a version")
                 .isLessThanOrEqualTo(first + changes + applied.get());
+    }
+
+    @Test
+    void aMessageThatArrivesAfterTheImportsOwnPlanIsNotDeletedBeyondTheLimit() {
+        broker.createQueue("q", "t");
+        AtomicInteger lookups = new AtomicInteger();
+        // The first two lookups check that the VPN exists, and plan the import.
+        onLookup = () -> {
+            if (lookups.incrementAndGet() == 3) {
+                broker.publish("t", "late").orThrow();
+            }
+        };
+        var options = new ImportOptions(false, true, true, OnConflict.REPLACE, Optional.empty(), Optional.of("none"));
+
+        assertThatThrownBy(() -> definitions.importDocument(DefinitionTexts.ofDefault(""), options))
+                .hasMessageContaining("The losses have grown");
+
+        assertThat(broker.spooled("q")).isOne();
     }
 
     private EndpointView view() {

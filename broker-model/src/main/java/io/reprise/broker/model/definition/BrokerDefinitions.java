@@ -20,7 +20,7 @@ public interface BrokerDefinitions {
      * @return the plan with all problems, including those of the document and {@code VERSION_CONFLICT} if the
      *     configuration is not the expected one. A plan with problems is not applied
      * @throws io.reprise.broker.model.error.BrokerException if this server does not serve a VPN or a change could not
-     *     be written, or {@code VERSION_CONFLICT} if a VPN changed after planning. The message lists any VPNs that were
+     *     be written, or {@code VERSION_CONFLICT} if a VPN changed after planning or the losses exceed their limit. The message lists any VPNs that were
      *     already changed
      */
     ImportPlan importDocument(DefinitionsDocument document, ImportOptions options);

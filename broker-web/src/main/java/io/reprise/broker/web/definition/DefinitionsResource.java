@@ -198,7 +198,12 @@ public final class DefinitionsResource extends EngineResource {
         }
         ImportOptions options = query.options(Optional.of(current));
         ImportOptions dryRun = new ImportOptions(
-                true, options.prune(), options.pruneMessages(), options.onConflict(), options.expected());
+                true,
+                options.prune(),
+                options.pruneMessages(),
+                options.onConflict(),
+                options.expected(),
+                options.lossLimit());
         ImportPlan plan = broker().definitions().importDocument(document, dryRun);
         ReservedChanges.check(plan, current, document.readable());
         return query.dryRun() || !plan.problems().isEmpty()

@@ -45,6 +45,8 @@ final class DefinitionsText {
                         .map(change -> change(change, consumers.get(change)))
                         .toList());
         json.put("losses", plan.losses().stream().map(DefinitionsText::loss).toList());
+        json.put("lossLimit", plan.lossLimit());
+        json.put("lossesGrown", plan.lossesGrown());
         json.put(
                 "problems",
                 plan.problems().stream()

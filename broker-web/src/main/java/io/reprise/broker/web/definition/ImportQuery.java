@@ -12,12 +12,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The options of an import, from the query string. Immutable. */
-record ImportQuery(boolean dryRun, boolean prune, boolean pruneMessages, OnConflict onConflict) {
+record ImportQuery(
+        boolean dryRun, boolean prune, boolean pruneMessages, OnConflict onConflict, Optional<String> lossLimit) {
     private static final String DRY_RUN = "dryRun";
     private static final String PRUNE = "prune";
     private static final String PRUNE_MESSAGES = "pruneMessages";
     private static final String ON_CONFLICT = "onConflict";
-    private static final Set<String> PARAMETER_NAMES = Set.of(DRY_RUN, PRUNE, PRUNE_MESSAGES, ON_CONFLICT);
+    private static final String LOSS_LIMIT = "lossLimit";
+    private static final Set<String> PARAMETER_NAMES = Set.of(DRY_RUN, PRUNE, PRUNE_MESSAGES, ON_CONFLICT, LOSS_LIMIT);
 
     /** Parses the query, and adds errors to {@code problems}. */
     static ImportQuery read(MultivaluedMap<String, String> queryParameters, Problems problems) {
@@ -26,7 +28,8 @@ record ImportQuery(boolean dryRun, boolean prune, boolean pruneMessages, OnConfl
                 parameters.flag(DRY_RUN, problems),
                 parameters.flag(PRUNE, problems),
                 parameters.flag(PRUNE_MESSAGES, problems),
-                conflict(parameters, problems));
+                conflict(parameters, problems),
+                Optional.ofNullable(parameters.get(LOSS_LIMIT)));
         if (query.pruneMessages && !query.prune) {
             problems.addInvalid(PRUNE_MESSAGES, "true without " + PRUNE, "with " + PRUNE + "=true");
         }
@@ -44,6 +47,6 @@ record ImportQuery(boolean dryRun, boolean prune, boolean pruneMessages, OnConfl
 
     /** {@code expected} holds the definitions that must still be current when the import is applied. */
     ImportOptions options(Optional<Definitions> expected) {
-        return new ImportOptions(dryRun, prune, pruneMessages, onConflict, expected);
+        return new ImportOptions(dryRun, prune, pruneMessages, onConflict, expected, lossLimit);
     }
 }

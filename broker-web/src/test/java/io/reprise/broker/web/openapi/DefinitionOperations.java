@@ -58,6 +58,10 @@ final class DefinitionOperations {
                                         Parameters.flag(false),
                                         "Allows pruning endpoints and replay logs that contain messages."),
                                 Parameters.query(
+                                        "lossLimit",
+                                        Parameters.text(),
+                                        "The lossLimit of a plan. The import fails with 412 if it would destroy more than that plan has shown."),
+                                Parameters.query(
                                         "onConflict",
                                         Parameters.oneOf("fail", "fail", "replace", "keep", "merge"),
                                         "How to handle an existing object with different settings. merge changes only those that the document names.")))
@@ -99,6 +103,10 @@ final class DefinitionOperations {
                 .flag("applied", "Whether the import was applied.")
                 .list("changes", "PlannedChange", "One entry per object.")
                 .list("losses", "DataLoss", "The stored data that the import destroys.")
+                .text(
+                        "lossLimit",
+                        "For the parameter lossLimit. It accepts these losses, and any size of those that have grown.")
+                .flag("lossesGrown", "Whether a loss exceeds the lossLimit of this dry run.")
                 .list(
                         "problems",
                         "DefinitionProblem",

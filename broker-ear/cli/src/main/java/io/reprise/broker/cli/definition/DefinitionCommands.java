@@ -25,6 +25,7 @@ import picocli.CommandLine.Parameters;
         name = "definitions",
         description = "Export and import the configuration of all VPNs, or of the one that --vpn names.")
 public record DefinitionCommands(Session session) {
+    private static final int PRECONDITION_FAILED = 412;
 
     static final class Import {
         @Parameters(paramLabel = "FILE", description = "The definitions; - is standard input.")
@@ -44,12 +45,8 @@ public record DefinitionCommands(Session session) {
         private boolean pruneMessages;
 
         String query() {
-            return query(pruneMessages);
-        }
-
-        String query(boolean withMessages) {
             return "?onConflict=" + BrokerHttp.encode(onConflict) + "&prune=" + prune + "&pruneMessages="
-                    + withMessages;
+                    + pruneMessages;
         }
     }
 
@@ -87,26 +84,37 @@ public record DefinitionCommands(Session session) {
         }
         JsonObject plan = send(options.query() + "&dryRun=true", document, "");
         requireNoProblems(plan);
-        String query = options.query();
+        // The ETag fails the import if the configuration changed after the plan. A proxy may weaken it.
+        String etag = current.etag().replaceFirst("^W/", "");
         if (Fields.number(plan, "changeCount") + Fields.number(plan, "deleteCount") > 0) {
             session.preview(terminal -> preview(plan, options, terminal));
             List<String> consumers = AffectedConsumers.sentences(plan);
             session.confirm(Stream.concat(Stream.of(summary(plan), Losses.summary(plan)), consumers.stream())
                     .collect(Collectors.joining(" ")));
-            if (!session.asks()) {
-                consumers.forEach(sentence -> session.terminal().note("Warning: " + sentence));
-            } else if (GrownLosses.confirm(session, Losses.rows(plan), () -> currentLosses(options, document))
-                    .isEmpty()) {
-                // The broker itself then refuses to delete a message that arrives at the last moment.
-                query = options.query(false);
+            if (session.asks()) {
+                print(applyAsConfirmed(plan, options, document, etag));
+                return;
             }
+            consumers.forEach(sentence -> session.terminal().note("Warning: " + sentence));
         }
-        // The ETag fails the import if the configuration changed after the plan. A proxy may weaken it.
-        print(send(query, document, current.etag().replaceFirst("^W/", "")));
+        print(send(options.query(), document, etag));
     }
 
-    private List<JsonObject> currentLosses(Import options, byte[] document) {
-        return Losses.rows(Fields.child(put(options.query() + "&dryRun=true", document, ""), "data"));
+    /** The broker refuses to destroy more than the plan has shown. The user is then asked about a new plan. */
+    private JsonObject applyAsConfirmed(JsonObject plan, Import options, byte[] document, String etag) {
+        String query = options.query() + Losses.limit(plan);
+        Response response = put(query, document, etag);
+        if (response.status() != PRECONDITION_FAILED) {
+            return Fields.child(response.json(), "data");
+        }
+        Response planned = put(query + "&dryRun=true", document, etag);
+        if (planned.status() != 200) {
+            throw response.failure();
+        }
+        JsonObject again = Fields.child(planned.json(), "data");
+        requireNoProblems(again);
+        session.confirm(Losses.GROWN + Losses.summary(again));
+        return applyAsConfirmed(again, options, document, etag);
     }
 
     private byte[] read(Path file) {
@@ -119,17 +127,17 @@ public record DefinitionCommands(Session session) {
     }
 
     private JsonObject send(String query, byte[] document, String etag) {
-        JsonObject envelope = put(query, document, etag);
+        JsonObject envelope = put(query, document, etag).json();
         // Every import is planned first, so its warnings come before the question.
         return Fields.child(query.endsWith("dryRun=true") ? session.warn(envelope) : envelope, "data");
     }
 
-    private JsonObject put(String query, byte[] document, String etag) {
+    private Response put(String query, byte[] document, String etag) {
         Map<String, String> headers = new HashMap<>(Map.of("Content-Type", "application/json"));
         if (!etag.isEmpty()) {
             headers.put("If-Match", etag);
         }
-        return session.http().send("PUT", path() + query, headers, document).json();
+        return session.http().send("PUT", path() + query, headers, document);
     }
 
     private String path() {

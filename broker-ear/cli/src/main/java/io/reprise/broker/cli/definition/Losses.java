@@ -1,5 +1,6 @@
 package io.reprise.broker.cli.definition;
 
+import io.reprise.broker.cli.connection.BrokerHttp;
 import io.reprise.broker.cli.connection.Session;
 import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
@@ -12,15 +13,21 @@ import java.util.Map;
 
 /** Reports the stored data that a change destroys, from the broker's plan of an import. */
 public final class Losses {
-    private Losses() {}
+    /** Begins a question that is asked again. */
+    public static final String GROWN = "The losses have grown. ";
 
-    static List<JsonObject> rows(JsonObject plan) {
-        return Fields.rows(plan, "losses");
-    }
+    private Losses() {}
 
     /** Returns one sentence for each loss. */
     static List<String> of(JsonObject plan) {
-        return rows(plan).stream().map(loss -> Fields.text(loss, "description")).toList();
+        return Fields.rows(plan, "losses").stream()
+                .map(loss -> Fields.text(loss, "description"))
+                .toList();
+    }
+
+    /** Returns the query parameter with which the broker compares later losses with the plan's. */
+    static String limit(JsonObject plan) {
+        return "&lossLimit=" + BrokerHttp.encode(Fields.text(plan, "lossLimit"));
     }
 
     static String summary(JsonObject plan) {
@@ -35,8 +42,13 @@ public final class Losses {
         List<String> losses = of(plan);
         if (!losses.isEmpty() && session.asks()) {
             session.confirm(String.join(" ", losses));
-            GrownLosses.confirm(
-                    session, rows(plan), () -> rows(Fields.child(dryRun(session, members, creates), "data")));
+            while (true) {
+                plan = Fields.child(dryRun(session, members, creates, limit(plan)), "data");
+                if (!plan.getBoolean("lossesGrown", false)) {
+                    return;
+                }
+                session.confirm(GROWN + summary(plan));
+            }
         } else {
             losses.forEach(loss -> session.terminal().note("Warning: " + loss));
         }
@@ -48,7 +60,7 @@ public final class Losses {
     }
 
     private static JsonObject planAndWarn(Session session, Map<String, Object> members, boolean creates) {
-        JsonObject envelope = dryRun(session, members, creates);
+        JsonObject envelope = dryRun(session, members, creates, "");
         JsonObject plan = Fields.child(envelope, "data");
         if (Fields.rows(plan, "problems").isEmpty()) {
             session.warn(envelope);
@@ -56,11 +68,11 @@ public final class Losses {
         return plan;
     }
 
-    private static JsonObject dryRun(Session session, Map<String, Object> members, boolean creates) {
+    private static JsonObject dryRun(Session session, Map<String, Object> members, boolean creates, String limit) {
         Map<String, Object> vpn = new HashMap<>(members);
         vpn.put("msgVpnName", session.vpn());
         Map<String, Object> document = Map.of("definitionsVersion", Definitions.VERSION, "msgVpns", List.of(vpn));
-        String path = "/definitions?dryRun=true&onConflict=" + (creates ? "keep" : "merge");
+        String path = "/definitions?dryRun=true&onConflict=" + (creates ? "keep" : "merge") + limit;
         try {
             return session.http().send("PUT", session.semp().path("config", path), document);
         } catch (CommandFailure refused) {

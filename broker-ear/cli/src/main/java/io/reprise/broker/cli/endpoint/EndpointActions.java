@@ -2,7 +2,7 @@ package io.reprise.broker.cli.endpoint;
 
 import io.reprise.broker.cli.connection.BrokerHttp;
 import io.reprise.broker.cli.connection.Session;
-import io.reprise.broker.cli.definition.GrownLosses;
+import io.reprise.broker.cli.definition.Losses;
 import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
@@ -22,20 +22,18 @@ record EndpointActions(Session session, Endpoint endpoint) {
         BrokenPoints.describe(restorePointsFor(new Endpoint(endpoint.kind(), Endpoint.nameIn(state))))
                 .ifPresent(broken -> session.terminal()
                         .note("Warning: " + broken + " for " + endpoint.describe() + ", even if you create it again."));
-        JsonObject loss = lossOfDeletion(state);
-        session.confirm(Fields.text(loss, "description"));
-        GrownLosses.confirm(
-                session,
-                List.of(loss),
-                () -> List.of(lossOfDeletion(session.semp().monitor(endpoint.path()))));
+        long agreed = Endpoint.messagesIn(state);
+        session.confirm(describeDeletion(agreed));
+        long count = session.asks() ? Endpoint.messagesIn(session.semp().monitor(endpoint.path())) : agreed;
+        if (count > agreed) {
+            session.confirm(Losses.GROWN + describeDeletion(count) + " Whatever else arrives there is lost too.");
+        }
         session.semp().delete(endpoint.path());
         session.print(endpoint.label(Fields.object(Map.of("deleted", true))), "Deleted " + endpoint.describe() + ".");
     }
 
-    private JsonObject lossOfDeletion(JsonObject state) {
-        long count = Endpoint.messagesIn(state);
-        String description = "This deletes " + endpoint.describe() + " and its " + Fields.messages(count) + ".";
-        return Fields.object(Map.of("cause", "deletion", "count", count, "description", description));
+    private String describeDeletion(long messages) {
+        return "This deletes " + endpoint.describe() + " and its " + Fields.messages(messages) + ".";
     }
 
     /** Names the points that were taken for the endpoint, or for the whole VPN. */
