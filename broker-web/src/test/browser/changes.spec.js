@@ -35,6 +35,7 @@ test.describe("in a closed VPN", () => {
   });
 
   test("a plan asks again if its losses have grown, and a running sender cannot keep it asking", async ({ ui }) => {
+    ui.expectedFailures.push("config/definitions");
     await ui.signIn("admin", "definitions");
     await ui.field("Document").fill(definitions());
     await ui.field("Delete omitted objects").check();

@@ -9,7 +9,7 @@ import { number, plural, words } from "../../ui/format.js";
 import { badge, Card, hint, notice, Page, stats } from "../../ui/layout.js";
 import { confirmChange, Dialog, openDialog, perform } from "../../ui/overlays.js";
 import { Table, textColumn } from "../../ui/table.js";
-import { describeLosses, grownSince, lossNotices } from "../objects/losses.js";
+import { describeLosses, lossNotices } from "../objects/losses.js";
 
 const ALL = "SEMP/v2/config/definitions";
 const MAX_ROWS = 500;
@@ -142,31 +142,25 @@ async function plan(body, query) {
   // The import is conditional on this version, so it cannot make changes that the plan did not show.
   // A compressing proxy may have weakened the tag.
   const version = (await request("GET", ALL)).headers.get("ETag")?.replace(/^W\//, "") ?? "*";
-  const answer = await dryRun({ body, query, version });
-  show({ body, query, version }, answer, { losses: answer.data.losses, growing: [] });
+  await show({ body, query, version });
 }
 
 /** @typedef {{body: string, query: Query, version: string}} Planned `version` is the configuration's when it was planned */
 
 /** @type {(planned: Planned, options: Query) => Promise<Row>} */
 const put = ({ body, query, version }, options) =>
-  requestJson("PUT", ALL, { body, query: { ...query, ...options }, headers: { "If-Match": version } }).catch(
-    (error) => {
-      throw error.status === 412
-        ? new Error("The configuration has changed since this plan was made. Show the plan again.")
-        : error;
-    },
-  );
-
-/** @param {Planned} planned */
-const dryRun = (planned) => put(planned, { dryRun: true });
+  requestJson("PUT", ALL, { body, query: { ...query, ...options }, headers: { "If-Match": version } });
 
 /**
  * @param {Planned} planned
- * @param {Row} answer of the dry run
- * @param {import("../objects/losses.js").Shown} shown
+ * @param {string} [lossLimit] that of the plan that was shown before
  */
-function show(planned, { data, meta }, shown) {
+async function show(planned, lossLimit) {
+  const { data, meta } = await put(planned, { dryRun: true, lossLimit }).catch((error) => {
+    throw error.status === 412
+      ? new Error("The configuration has changed since this plan was made. Show the plan again.")
+      : error;
+  });
   const total = data.createCount + data.changeCount + data.deleteCount;
   const rows = Object.keys(TONES).flatMap((action) =>
     data.changes.filter((/** @type {Row} */ change) => change.action === action),
@@ -181,7 +175,7 @@ function show(planned, { data, meta }, shown) {
       Unchanged: number(data.unchangedCount),
     }),
     data.problems.map((/** @type {Row} */ problem) => notice("bad", problem.description)),
-    lossNotices(describeLosses(shown)),
+    lossNotices(describeLosses(data)),
     inUse > 0 && notice("bad", `Consumers are bound to ${number(inUse)} of the objects that this deletes.`),
     warnings.slice(0, MAX_WARNINGS).map((/** @type {string} */ text) => notice("warning", text)),
     warnings.length > MAX_WARNINGS && hint("There are more warnings. The command reprise definitions plan lists them."),
@@ -192,14 +186,12 @@ function show(planned, { data, meta }, shown) {
     const title = data.problems.length > 0 ? "This document cannot be applied" : "Nothing would change";
     return openDialog(h(Dialog, { title, wide: true }, summary));
   }
-  async function run() {
-    const current = await dryRun(planned);
-    const grown = grownSince(shown, current.data.losses);
-    if (grown) return show(planned, current, grown);
-    // Without losses, the broker itself refuses to delete a message that arrives at the last moment.
-    await put(planned, shown.losses.length > 0 ? {} : { pruneMessages: false });
-    return `Applied ${plural(total, "change")}.`;
-  }
+  // The broker refuses to destroy more than the plan has shown.
+  const run = () =>
+    put(planned, { lossLimit: data.lossLimit }).then(
+      () => `Applied ${plural(total, "change")}.`,
+      (error) => (error.status === 412 ? show(planned, data.lossLimit) : Promise.reject(error)),
+    );
   confirmChange({
     title: "Apply this plan?",
     wide: true,

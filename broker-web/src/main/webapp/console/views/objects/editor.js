@@ -10,7 +10,7 @@ import { NONE, number, words } from "../../ui/format.js";
 import { Card, facts, hint } from "../../ui/layout.js";
 import { actionButton, Dialog, DialogForm, openDialog } from "../../ui/overlays.js";
 import { whenLoaded } from "../../ui/states.js";
-import { confirmDeletionOf, describeLosses, grownSince, lossConsent, planChange } from "./losses.js";
+import { confirmDeletionOf, describeLosses, lossConsent, planChange } from "./losses.js";
 
 /** @typedef {import("./losses.js").Shown} Shown */
 /** @typedef {{kind: Kind, path: string}} Target `path` is the collection's */
@@ -70,9 +70,13 @@ function Editor({ kind, path, object }) {
     async function run({ name }) {
       const edited = settings.filter((setting) => setting.name in changes);
       const body = Object.fromEntries(edited.map((setting) => [setting.name, typed(setting, changes[setting.name])]));
-      const plan = await planChange(kind, { [kind.key]: object?.[kind.key] ?? name, ...body }, !object);
-      const toShow = shown ? grownSince(shown, plan.losses) : { losses: plan.losses, growing: [] };
-      if (toShow && toShow.losses.length > 0) return setReviewed({ changes, shown: toShow });
+      const plan = await planChange(
+        kind,
+        { [kind.key]: object?.[kind.key] ?? name, ...body },
+        !object,
+        shown?.lossLimit,
+      );
+      if (shown ? plan.lossesGrown : plan.losses.length > 0) return setReviewed({ changes, shown: plan });
       const { meta } = object
         ? await configure("PATCH", objectPath({ kind, path }, object), body)
         : await configure("POST", path, { [kind.key]: name, ...body });

@@ -9,10 +9,11 @@ import { notice } from "../../ui/layout.js";
 import { confirmChange } from "../../ui/overlays.js";
 
 const STORING_KINDS = [VPNS, QUEUES, TOPIC_ENDPOINTS, REPLAY_LOGS];
+const NO_LOSSES = "none";
 
 /**
  * @typedef {{cause: string, count: number, description: string}} Loss
- * @typedef {{losses: Loss[], growing: string[]}} Shown what a question names. `growing` has the causes that it says are growing
+ * @typedef {{losses: Loss[], lossesGrown: boolean, lossLimit?: string}} Shown what a question names, as in a plan
  */
 
 /**
@@ -26,23 +27,10 @@ function uncounted(failure) {
   return [{ cause: "uncounted", count: 1, description: `The data that this deletes cannot be counted: ${message}` }];
 }
 
-/**
- * Returns what to ask next, if the losses exceed those that were shown. A loss that has grown once is announced as
- * growing, so that a running sender cannot keep the change from being made.
- * @type {(shown: Shown, losses: Loss[]) => Shown | undefined}
- */
-export function grownSince(shown, losses) {
-  const counts = new Map(shown.losses.map(({ cause, count }) => [cause, count]));
-  const grown = losses.filter(({ cause, count }) => count > (counts.get(cause) ?? 0) && !shown.growing.includes(cause));
-  return grown.length > 0 ? { losses, growing: [...shown.growing, ...grown.map(({ cause }) => cause)] } : undefined;
-}
-
 /** @type {(shown: Shown) => string[]} */
-export const describeLosses = ({ losses, growing }) => [
-  ...(growing.length > 0 ? ["Nothing was changed, because the losses have grown."] : []),
-  ...losses.map(({ cause, description }) =>
-    growing.includes(cause) ? `${description} Whatever else arrives there is lost too.` : description,
-  ),
+export const describeLosses = ({ losses, lossesGrown }) => [
+  ...(lossesGrown ? ["Nothing was changed, because the losses have grown."] : []),
+  ...losses.map(({ description }) => description),
 ];
 
 /**
@@ -50,19 +38,21 @@ export const describeLosses = ({ losses, growing }) => [
  * @param {Kind} kind
  * @param {Row} change the object's name and its edited settings
  * @param {boolean} isNew
- * @returns {Promise<{losses: Loss[], warnings: string[]}>}
+ * @param {string} [lossLimit] that of the plan that was shown
+ * @returns {Promise<Shown & {warnings: string[]}>}
  */
-export async function planChange(kind, change, isNew) {
-  if (!STORING_KINDS.includes(kind)) return { losses: [], warnings: [] };
+export async function planChange(kind, change, isNew, lossLimit) {
+  if (!STORING_KINDS.includes(kind)) return { losses: [], lossesGrown: false, warnings: [] };
   const vpn = kind === VPNS ? change : { msgVpnName: route.value.vpn, [kind.collection]: [change] };
   try {
     const { data, meta } = await requestJson("PUT", "SEMP/v2/config/definitions", {
       body: JSON.stringify({ definitionsVersion: 2, msgVpns: [vpn] }),
-      query: { dryRun: true, onConflict: isNew ? "keep" : "merge" },
+      query: { dryRun: true, onConflict: isNew ? "keep" : "merge", lossLimit },
     });
-    return { losses: data.losses, warnings: meta.warnings ?? [] };
+    return { ...data, warnings: meta.warnings ?? [] };
   } catch (failure) {
-    return { losses: isNew ? [] : uncounted(failure), warnings: [] };
+    const wasCounted = lossLimit !== undefined && lossLimit !== NO_LOSSES;
+    return { losses: isNew ? [] : uncounted(failure), lossesGrown: wasCounted, lossLimit: NO_LOSSES, warnings: [] };
   }
 }
 
@@ -79,7 +69,7 @@ const lossesOfDeletion = async (kind, path) => {
 };
 
 /**
- * Names what deleting an object destroys, asks, and asks again if that has grown meanwhile.
+ * Names what deleting an object destroys, asks, and asks once more if that has grown meanwhile.
  * @param {Kind} kind
  * @param {string} path empty if no data is stored
  * @param {import("../../ui/overlays.js").Change & {title: string, body: string}} question
@@ -90,12 +80,15 @@ export async function confirmDeletionOf(kind, path, { body, run, ...question }) 
   function ask(shown) {
     /** @param {Row} values */
     async function runUnlessGrown(values) {
-      const grown = grownSince(shown, await count());
-      return grown ? ask(grown) : run(values);
+      const agreed = new Map(shown.losses.map((loss) => [loss.cause, loss.count]));
+      const current = shown.lossesGrown ? [] : await count();
+      const grown = current.some((loss) => loss.count > (agreed.get(loss.cause) ?? 0));
+      return grown ? ask({ losses: current, lossesGrown: true }) : run(values);
     }
-    confirmChange({ ...question, body: [body, lossNotices(describeLosses(shown))], danger: true, run: runUnlessGrown });
+    const losses = [...describeLosses(shown), ...(shown.lossesGrown ? ["Whatever else arrives is lost too."] : [])];
+    confirmChange({ ...question, body: [body, lossNotices(losses)], danger: true, run: runUnlessGrown });
   }
-  ask({ losses: await count(), growing: [] });
+  ask({ losses: await count(), lossesGrown: false });
 }
 
 /** Without its log, no restore point of the VPN can be recovered from. */
