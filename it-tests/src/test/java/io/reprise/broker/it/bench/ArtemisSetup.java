@@ -1,8 +1,6 @@
 package io.reprise.broker.it.bench;
 
-import io.reprise.broker.it.database.EmbeddedMariaDb;
 import io.reprise.broker.it.server.ServerManagement;
-import io.reprise.broker.it.server.ServerSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -10,7 +8,7 @@ import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.dmr.ModelNode;
 
 /**
- * Configures the server's Artemis broker for the benchmark. It creates the queues, provides enough connections and
+ * Configures one of the server's Artemis brokers for the benchmark. It creates the queues, provides enough connections and
  * threads for every sender and session, and allows local transactions on managed connections.
  *
  * <p>Paging is disabled for every queue except the one that measures paging.
@@ -19,17 +17,27 @@ final class ArtemisSetup {
     private static final long NO_PAGING_BELOW_BYTES = 1L << 30;
     private static final int POOL_SIZE = 200;
 
-    private final ServerManagement management;
+    /** A large message is stored apart, which is slower. The journal takes no record above its buffer of 490 KiB. */
+    private static final int JOURNAL_LARGE_MESSAGE_BYTES = 400_000;
 
-    ArtemisSetup(ServerManagement management) {
+    private static final int JDBC_LARGE_MESSAGE_BYTES = 4_000_000;
+
+    private final ServerManagement management;
+    private final Peer peer;
+
+    ArtemisSetup(ServerManagement management, Peer peer) {
         this.management = management;
+        this.peer = peer;
     }
 
     /**
-     * Returns the journal buffer timeouts to try, unless {@code bench.journalTimeout} fixes one. The server starts with
-     * the first. The last two are WildFly's defaults for libaio and NIO.
+     * Returns the times to try for which the store collects records before it writes them. The journal's last two are WildFly's
+     * defaults for libaio and NIO, and {@code bench.journalTimeout} fixes one. The JDBC store takes whole milliseconds, by default 5.
      */
-    static List<Duration> journalTimeouts() {
+    static List<Duration> journalTimeouts(Peer peer) {
+        if (peer == Peer.ARTEMIS_JDBC) {
+            return Stream.of(1, 5, 15).map(Duration::ofMillis).toList();
+        }
         String fixed = System.getProperty("bench.journalTimeout");
         return fixed != null
                 ? List.of(Duration.ofNanos(Long.parseLong(fixed)))
@@ -38,14 +46,20 @@ final class ArtemisSetup {
                         .toList();
     }
 
+    /** Returns the broker's name in the messaging subsystem. */
+    static String serverName(Peer peer) {
+        return peer == Peer.ARTEMIS ? "default" : "jdbc";
+    }
+
     /** The server must be restarted afterwards. */
     void run() {
+        ModelNode factory = address("pooled-connection-factory", peer.adapter().replace(".rar", ""));
+        write(factory, "max-pool-size", new ModelNode(POOL_SIZE));
+        write(factory, "allow-local-transactions", new ModelNode(true));
         write(
-                server(),
-                "journal-buffer-timeout",
-                new ModelNode(journalTimeouts().get(0).toNanos()));
-        write(address("pooled-connection-factory", "activemq-ra"), "max-pool-size", new ModelNode(POOL_SIZE));
-        write(address("pooled-connection-factory", "activemq-ra"), "allow-local-transactions", new ModelNode(true));
+                factory,
+                "min-large-message-size",
+                new ModelNode(peer == Peer.ARTEMIS ? JOURNAL_LARGE_MESSAGE_BYTES : JDBC_LARGE_MESSAGE_BYTES));
         write(server(), "thread-pool-max-size", new ModelNode(POOL_SIZE));
         write(
                 Operations.createAddress("subsystem", "messaging-activemq"),
@@ -67,44 +81,29 @@ final class ArtemisSetup {
         }
     }
 
-    private static ModelNode addQueue(String queue) {
+    private ModelNode addQueue(String queue) {
         ModelNode add = Operations.createAddOperation(address("jms-queue", queue));
-        add.get("entries").add(jndiName(queue));
+        add.get("entries").add(jndiName(peer, queue));
         return add;
     }
 
     /** Opens a port for remote AMQP and core clients. */
     void listenOn(int port) {
         ModelNode binding = Operations.createAddOperation(
-                Operations.createAddress("socket-binding-group", "standard-sockets", "socket-binding", "remote"));
+                Operations.createAddress("socket-binding-group", "standard-sockets", "socket-binding", peer.label()));
         binding.get("port").set(port);
         management.call(binding);
         ModelNode acceptor = Operations.createAddOperation(address("remote-acceptor", "remote"));
-        acceptor.get("socket-binding").set("remote");
+        acceptor.get("socket-binding").set(peer.label());
         acceptor.get("params", "protocols").set("AMQP,CORE");
         management.call(acceptor);
-    }
-
-    /** Replaces the file journal with Artemis's JDBC store, in a schema of its own. */
-    void storeIn(EmbeddedMariaDb database) {
-        ModelNode add = Operations.createAddOperation(
-                Operations.createAddress("subsystem", "datasources", "data-source", "Artemis"));
-        add.get("jndi-name").set("java:jboss/datasources/Artemis");
-        add.get("driver-name").set("reprise-mariadb-driver.jar");
-        add.get("connection-url")
-                .set(database.jdbcUrl("artemis") + "?createDatabaseIfNotExist=true&" + ServerSettings.JDBC_OPTIONS);
-        add.get("user-name").set(database.user());
-        add.get("password").set(database.password());
-        add.get("jta").set(false);
-        management.call(add);
-        write(server(), "journal-datasource", new ModelNode("Artemis"));
     }
 
     private void addFanOut() {
         String topicAddress = "jms.topic." + Sender.TOPIC;
         disablePaging(topicAddress);
         ModelNode topic = Operations.createAddOperation(address("jms-topic", Sender.TOPIC));
-        topic.get("entries").add("java:/jms/topic/" + Sender.TOPIC);
+        topic.get("entries").add("java:/jms/topic/" + peer.label() + "/" + Sender.TOPIC);
         management.call(topic);
         for (String queue : BenchRow.FAN_OUT_QUEUES) {
             ModelNode add = Operations.createAddOperation(address("queue", queue));
@@ -120,8 +119,8 @@ final class ArtemisSetup {
         management.call(unpaged);
     }
 
-    static String jndiName(String queue) {
-        return "java:/jms/queue/" + queue;
+    static String jndiName(Peer peer, String queue) {
+        return "java:/jms/queue/" + peer.label() + "/" + queue;
     }
 
     ModelNode invokeOnQueue(String operation, String queue) {
@@ -144,11 +143,11 @@ final class ArtemisSetup {
         management.call(write);
     }
 
-    private static ModelNode server() {
-        return Operations.createAddress("subsystem", "messaging-activemq", "server", "default");
+    private ModelNode server() {
+        return Operations.createAddress("subsystem", "messaging-activemq", "server", serverName(peer));
     }
 
-    private static ModelNode address(String kind, String name) {
-        return Operations.createAddress("subsystem", "messaging-activemq", "server", "default", kind, name);
+    private ModelNode address(String kind, String name) {
+        return Operations.createAddress("subsystem", "messaging-activemq", "server", serverName(peer), kind, name);
     }
 }

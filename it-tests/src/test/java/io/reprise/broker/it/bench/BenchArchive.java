@@ -7,7 +7,7 @@ import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 
-/** Builds the benchmark application. Both brokers get the same classes, and only the descriptors differ. */
+/** Builds the benchmark application. All brokers get the same classes, and only the descriptors differ. */
 final class BenchArchive {
     /** A pool of WildFly's default size. The server's own pool is enlarged for the beans with many sessions. */
     static final String DEFAULT_SIZE_POOL = "bench-default-size";

@@ -11,6 +11,9 @@ enum BenchBean {
     STANDARD(CountingBean.class, 15, 1),
     WIDE(CountingBean.class, 45, 1),
     DUPS_OK(CountingBean.class, 15, 1),
+    DUPS_OK_SINGLE(CountingBean.class, 1, 1),
+    DEFAULT_DUPS_OK(CountingBean.class),
+    DEFAULT_XA(InsertingBean.class),
     BATCH(CountingBean.class, 15, 100),
     XA(InsertingBean.class, 15, 1),
     SECOND_XA(InsertingBean.class, 15, 1),
@@ -61,8 +64,12 @@ enum BenchBean {
     }
 
     boolean isTransacted() {
-        return !Set.of(DUPS_OK, SINGLE_NO_TX, AHEAD_NO_TX, AHEAD_PARALLEL, DEFAULT_NO_TX)
+        return !isDupsOk() && !Set.of(SINGLE_NO_TX, AHEAD_NO_TX, AHEAD_PARALLEL, DEFAULT_NO_TX)
                 .contains(this);
+    }
+
+    private boolean isDupsOk() {
+        return Set.of(DUPS_OK, DUPS_OK_SINGLE, DEFAULT_DUPS_OK).contains(this);
     }
 
     String queue() {
@@ -91,7 +98,7 @@ enum BenchBean {
         if (this == SHARED && peer == Peer.BROKERLESS) {
             properties.put("enlists", "false");
         }
-        if (this == DUPS_OK) {
+        if (isDupsOk()) {
             properties.put("acknowledgeMode", "Dups-ok-acknowledge");
         }
         return properties;

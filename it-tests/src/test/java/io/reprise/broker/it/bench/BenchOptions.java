@@ -21,14 +21,13 @@ import java.util.stream.Stream;
  * @param window {@code bench.seconds}: the duration of one measurement
  * @param rows {@code bench.rows}: comma-separated row names or name prefixes; empty for all
  * @param exact {@code bench.exact}: whether {@code rows} holds whole names only
- * @param peers {@code bench.peers}: {@code reprise}, {@code artemis} or, if empty, both
+ * @param peers {@code bench.peers}: any of {@code reprise}, {@code artemis} and {@code artemis-jdbc}; empty for all
  * @param ahead {@code bench.ahead}: how many messages senders may be ahead of receivers
  * @param replayed {@code bench.replayed}: the number of messages in the log that is replayed
  * @param streams {@code bench.streams}: the number of live subscribers that use server-sent events, at least one
  * @param environment {@code bench.networked}, {@code bench.binlog} and {@code bench.replica}: the conditions of the whole run
- * @param artemisJdbc {@code bench.artemisJdbc}: whether Artemis keeps its messages in the database
- * @param repeats the rows that are measured again in other environments, in an order that restarts the database once
- * @param profiled {@code bench.profile}: the rows that get a {@link Profile}
+ * @param repeats the rows that are measured in other environments
+ * @param profiled {@code bench.profile}: the rows that get a {@link Profile}, in each environment
  */
 record BenchOptions(
         int rounds,
@@ -41,7 +40,6 @@ record BenchOptions(
         int replayed,
         int streams,
         Environment environment,
-        boolean artemisJdbc,
         List<Repeat> repeats,
         List<String> profiled) {
     private static final String ENGINE_PROPERTY_PREFIX = "reprise.engine.";
@@ -59,10 +57,10 @@ record BenchOptions(
         return new BenchOptions(
                 Integer.getInteger("bench.rounds", 5),
                 Integer.getInteger("bench.warmUpRounds", 10),
-                Duration.ofSeconds(Integer.getInteger("bench.seconds", 4)),
+                Duration.ofMillis(Math.round(1e3 * Double.parseDouble(System.getProperty("bench.seconds", "4")))),
                 list("bench.rows"),
                 Boolean.getBoolean("bench.exact"),
-                Stream.of(Peer.REPRISE, Peer.ARTEMIS)
+                Stream.of(Peer.REPRISE, Peer.ARTEMIS, Peer.ARTEMIS_JDBC)
                         .filter(peer -> peers.isEmpty() || peers.contains(peer.label()))
                         .toList(),
                 Integer.getInteger("bench.ahead", 2_000),
@@ -72,7 +70,6 @@ record BenchOptions(
                         Boolean.getBoolean("bench.networked"),
                         Boolean.getBoolean("bench.binlog"),
                         Boolean.getBoolean("bench.replica")),
-                Boolean.getBoolean("bench.artemisJdbc"),
                 Stream.of(
                                 new Repeat("bench.networkedRows", Environment.NETWORKED),
                                 new Repeat("bench.networkedBinlogRows", Environment.NETWORKED_BINLOG),
@@ -83,18 +80,25 @@ record BenchOptions(
     }
 
     BenchOptions withWindow(Duration length) {
+        return with(length, rows);
+    }
+
+    BenchOptions withRows(List<String> names) {
+        return with(window, names);
+    }
+
+    private BenchOptions with(Duration length, List<String> names) {
         return new BenchOptions(
                 rounds,
                 warmUpRounds,
                 length,
-                rows,
+                names,
                 exact,
                 peers,
                 ahead,
                 replayed,
                 streams,
                 environment,
-                artemisJdbc,
                 repeats,
                 profiled);
     }

@@ -157,7 +157,7 @@ record BenchRow(
         return rate(name, workload, workloads -> workloads.remote(load));
     }
 
-    /** Returns this row as it is reported when it is repeated in another environment. */
+    /** Returns this row as it is reported in another environment. */
     BenchRow in(Environment environment) {
         return new BenchRow(
                 name + environment.rowSuffix(), workload + environment.workloadSuffix(), kind, measurement, bareJdbc);

@@ -28,6 +28,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
@@ -38,7 +39,7 @@ import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.dmr.ModelNode;
 import org.jspecify.annotations.Nullable;
 
-/** One server that runs both brokers, with a copy of the benchmark application for each. Not thread-safe. */
+/** One server that runs all brokers, with a copy of the benchmark application for each. Not thread-safe. */
 final class BenchServer implements AutoCloseable {
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration RECLAIM_TIMEOUT = Duration.ofSeconds(3);
@@ -59,11 +60,10 @@ final class BenchServer implements AutoCloseable {
     private final HttpClient http = HttpClient.newHttpClient();
     private final EmbeddedMariaDb database;
     private final WildFlyServer server;
-    private final int artemisPort = FreePort.any();
+    private final Map<Peer, Integer> artemisPorts = new EnumMap<>(Peer.class);
     private @Nullable RepriseClient client;
     private @Nullable Replica replica;
     private Environment environment;
-    private Duration journalTimeout = ArtemisSetup.journalTimeouts().get(0);
 
     private BenchServer(EmbeddedMariaDb database, WildFlyServer server, Environment environment) {
         this.database = database;
@@ -137,19 +137,20 @@ final class BenchServer implements AutoCloseable {
         try (Connection connection = database.connect();
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE DATABASE orders");
+            statement.execute("CREATE DATABASE " + JdbcStore.SCHEMA);
             statement.execute(
                     "CREATE TABLE " + InsertingBean.TABLE + " (id BIGINT AUTO_INCREMENT PRIMARY KEY, sent BIGINT)");
             statement.execute(TableQueue.CREATE);
         }
-        artemis().run();
-        artemis().listenOn(artemisPort);
+        setUpArtemis(Peer.ARTEMIS);
+        if (options.peers().contains(Peer.ARTEMIS_JDBC)) {
+            JdbcStore.add(server.management(), database);
+            setUpArtemis(Peer.ARTEMIS_JDBC);
+        }
         xaDataSources().forEach(this::tuneDataSource);
         addDefaultSizePool();
         if (BenchOptions.usesJournalStore()) {
             useJournalStore();
-        }
-        if (options.artemisJdbc()) {
-            artemis().storeIn(database);
         }
         server.stop();
         server.start();
@@ -171,6 +172,13 @@ final class BenchServer implements AutoCloseable {
         }
     }
 
+    private void setUpArtemis(Peer peer) {
+        int port = FreePort.any();
+        artemis(peer).run();
+        artemis(peer).listenOn(port);
+        artemisPorts.put(peer, port);
+    }
+
     private void addDefaultSizePool() {
         ModelNode add = Operations.createAddOperation(Operations.createAddress(
                 "subsystem", "ejb3", "strict-max-bean-instance-pool", BenchArchive.DEFAULT_SIZE_POOL));
@@ -178,7 +186,7 @@ final class BenchServer implements AutoCloseable {
         server.management().call(add);
     }
 
-    /** Both brokers share the transaction manager. */
+    /** All brokers share the transaction manager. */
     private void useJournalStore() throws IOException {
         ModelNode transactions = Operations.createAddress("subsystem", "transactions");
         Stream.of(
@@ -245,8 +253,8 @@ final class BenchServer implements AutoCloseable {
 
     /** Returns the address at which a broker serves remote clients. */
     URI listener(Peer peer, Protocol protocol) {
-        return peer == Peer.ARTEMIS
-                ? URI.create("tcp://127.0.0.1:" + artemisPort)
+        return peer.isArtemis()
+                ? URI.create("tcp://127.0.0.1:" + artemisPorts.get(peer))
                 : client().awaitListener(protocol.slug(), READY_TIMEOUT);
     }
 
@@ -263,11 +271,11 @@ final class BenchServer implements AutoCloseable {
                 .asLong());
     }
 
-    void setJournalTimeout(Duration timeout) throws IOException, InterruptedException {
-        if (!timeout.equals(journalTimeout)) {
-            call("POST", "/" + JournalTimeoutServlet.APPLICATION + "/timeout?nanos=" + timeout.toNanos());
-            journalTimeout = timeout;
-        }
+    void setJournalTimeout(Peer peer, Duration timeout) throws IOException, InterruptedException {
+        call(
+                "POST",
+                "/%s/timeout?server=%s&nanos=%d"
+                        .formatted(JournalTimeoutServlet.APPLICATION, ArtemisSetup.serverName(peer), timeout.toNanos()));
     }
 
     Environment environment() {
@@ -292,7 +300,9 @@ final class BenchServer implements AutoCloseable {
 
     private void restartDatabase(Environment next) {
         database.restartWith(settings -> next.database(settings.folder()));
-        xaDataSources()
+        Stream.concat(
+                        xaDataSources(),
+                        Stream.of(JdbcStore.dataSource()).filter(unused -> artemisPorts.containsKey(Peer.ARTEMIS_JDBC)))
                 .forEach(address ->
                         server.management().call(Operations.createOperation("flush-all-connection-in-pool", address)));
         Awaitility.await("the broker to write again")
@@ -368,22 +378,22 @@ final class BenchServer implements AutoCloseable {
     }
 
     void setPaused(Peer peer, String queue, boolean paused) {
-        if (peer == Peer.ARTEMIS) {
-            artemis().invokeOnQueue(paused ? "pause" : "resume", queue);
+        if (peer.isArtemis()) {
+            artemis(peer).invokeOnQueue(paused ? "pause" : "resume", queue);
         } else {
             client().changeQueue(queue, Map.of("egressEnabled", !paused));
         }
     }
 
     long depth(Peer peer, String queue) {
-        return peer == Peer.ARTEMIS
-                ? artemis().invokeOnQueue("count-messages", queue).asLong()
+        return peer.isArtemis()
+                ? artemis(peer).invokeOnQueue("count-messages", queue).asLong()
                 : client().depth(queue);
     }
 
     void purge(Peer peer, String queue) {
-        if (peer == Peer.ARTEMIS) {
-            artemis().invokeOnQueue("remove-messages", queue);
+        if (peer.isArtemis()) {
+            artemis(peer).invokeOnQueue("remove-messages", queue);
         } else {
             client().purge(queue);
         }
@@ -401,6 +411,18 @@ final class BenchServer implements AutoCloseable {
         } catch (ConditionTimeoutException timeout) {
             System.out.printf("Not reclaimed yet: %d log entries, %d undo logs%n", logEntries(), undoHistory());
         }
+    }
+
+    /** The JDBC store deletes acknowledged messages after it has stopped counting them. */
+    void awaitJdbcStoreIdle() {
+        AtomicLong earlierRows = new AtomicLong(-1);
+        Awaitility.await("the JDBC store to delete its messages")
+                .atMost(READY_TIMEOUT)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(POLL_INTERVAL)
+                .until(
+                        () -> queryLong("SELECT COUNT(*) FROM " + JdbcStore.MESSAGE_TABLE),
+                        rows -> rows == 0 || rows == earlierRows.getAndSet(rows));
     }
 
     /** A full replay log keeps its rows, so their number only stops falling. */
@@ -441,8 +463,8 @@ final class BenchServer implements AutoCloseable {
         return client;
     }
 
-    ArtemisSetup artemis() {
-        return new ArtemisSetup(server.management());
+    ArtemisSetup artemis(Peer peer) {
+        return new ArtemisSetup(server.management(), peer);
     }
 
     /** Returns the kind of file journal that Artemis chose at its first start. */

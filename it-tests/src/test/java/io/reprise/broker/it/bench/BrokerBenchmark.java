@@ -4,16 +4,16 @@ import io.reprise.broker.model.spi.wire.Protocol;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The main class of {@code mvn -Pbench verify}. It runs the same sender and bean alternately against Reprise and the
- * server's Artemis, in one server. It also measures two upper bounds: the database alone, and the container without a
+ * The main class of {@code mvn -Pbench verify}. It runs the same sender and bean alternately against Reprise,
+ * Artemis's journal and Artemis's JDBC store, in one server. It also measures two upper bounds: the database alone, and the container without a
  * broker. See docs/benchmarks.md.
  */
 public final class BrokerBenchmark {
@@ -27,7 +27,7 @@ public final class BrokerBenchmark {
     private final BenchOptions options;
     private final BenchServer server;
     private final List<BenchServer> servers;
-    private final Workloads reprise;
+    private final Profile profile;
 
     private BrokerBenchmark(BenchOptions options, BenchServer server, @Nullable BenchServer control, Report report) {
         this.options = options;
@@ -35,7 +35,7 @@ public final class BrokerBenchmark {
         this.servers = control == null ? List.of(server) : List.of(server, control);
         this.report = report;
         this.comparison = new Comparison(server, control, options, report, FOLDER);
-        this.reprise = new Workloads(server, options, Peer.REPRISE);
+        this.profile = new Profile(server, options, FOLDER);
     }
 
     public static void main(String[] arguments) throws Exception {
@@ -47,18 +47,18 @@ public final class BrokerBenchmark {
         BenchOptions options = BenchOptions.fromSystem();
         List<String> rows =
                 BenchRow.selected(options).stream().map(BenchRow::name).toList();
-        requireSelected(
-                Stream.concat(rows.stream(), ReplayBenchmark.selected(options).stream())
-                        .toList(),
-                options.profiled(),
-                "bench.profile");
-        options.repeats().forEach(repeat -> requireSelected(rows, repeated(repeat, options), repeat.option()));
+        List<String> measured = new ArrayList<>(rows);
+        measured.addAll(ReplayBenchmark.selected(options));
+        options.repeats().forEach(repeat -> rowsOf(repeat, options).forEach(row -> measured.add(row.name())));
+        if (!measured.containsAll(options.profiled())) {
+            throw new IllegalArgumentException("bench.profile may name only these selected rows: " + measured);
+        }
         if (BenchOptions.controlEar().isPresent()
                 && (rows.isEmpty() || !options.peers().contains(Peer.REPRISE))) {
             throw new IllegalArgumentException(
                     "bench.controlEar needs a row of the main server, and Reprise in bench.peers");
         }
-        Report report = new Report("Artemis");
+        Report report = new Report(Peer.ARTEMIS.column(), Peer.ARTEMIS_JDBC.column());
         try {
             runAll(options, report);
         } finally {
@@ -69,24 +69,13 @@ public final class BrokerBenchmark {
         }
     }
 
-    private static void requireSelected(List<String> selected, List<String> names, String option) {
-        if (!selected.containsAll(names)) {
-            throw new IllegalArgumentException(option + " may name only these selected rows: " + selected);
+    private static List<BenchRow> rowsOf(BenchOptions.Repeat repeat, BenchOptions options) {
+        for (String name : repeat.rows()) {
+            if (BenchRow.selected(options.withRows(List.of(name))).isEmpty()) {
+                throw new IllegalArgumentException(repeat.option() + " names no row with " + name);
+            }
         }
-    }
-
-    /** Returns the rows that a repeat names. A whole name stands for that row alone, and any other for the rows that begin with it. */
-    private static List<String> repeated(BenchOptions.Repeat repeat, BenchOptions options) {
-        List<String> selected =
-                BenchRow.selected(options).stream().map(BenchRow::name).toList();
-        return repeat.rows().stream()
-                .flatMap(name -> {
-                    List<String> matching = selected.stream()
-                            .filter(row -> row.startsWith(name))
-                            .toList();
-                    return selected.contains(name) || matching.isEmpty() ? Stream.of(name) : matching.stream();
-                })
-                .toList();
+        return BenchRow.selected(options.withRows(repeat.rows()));
     }
 
     private static void runAll(BenchOptions options, Report report) throws Exception {
@@ -106,6 +95,7 @@ public final class BrokerBenchmark {
             }
         }
         if (!BenchRow.selected(options).isEmpty()
+                || !options.repeats().isEmpty()
                 || replaysFullLog(options)
                 || MqttBenchmark.isSelected(options)
                 || options.selects(IdleConnections.ROW)
@@ -127,8 +117,6 @@ public final class BrokerBenchmark {
     }
 
     private void run() throws Exception {
-        printEnvironment();
-        Profile profile = new Profile(server, options, FOLDER);
         profile.prepare();
         if (options.selects(IdleConnections.ROW)) {
             for (Protocol protocol : List.of(Protocol.AMQP, Protocol.MQTT)) {
@@ -140,20 +128,14 @@ public final class BrokerBenchmark {
             List<BenchRow> replay = List.of(FullLog.replayRow());
             new Rounds(servers, options).run(round -> comparison.runRound(replay, round));
         }
-        List<BenchRow> rows = BenchRow.selected(options);
-        if (!rows.isEmpty()) {
-            new Rounds(servers, options).run(round -> comparison.runRound(rows, round));
+        // These rows leave the processors mostly idle, so the JIT compiler finishes before the local ones.
+        for (BenchOptions.Repeat repeat : options.repeats()) {
+            measure(rowsOf(repeat, options), repeat.added());
         }
+        measure(BenchRow.selected(options), Environment.LOCAL);
         if (MqttBenchmark.isSelected(options)) {
             MqttBenchmark.run(server, options, FOLDER);
         }
-        for (BenchRow row : named(options.profiled())) {
-            profile.write(row, reprise);
-        }
-        for (BenchOptions.Repeat repeat : options.repeats()) {
-            repeat(repeat);
-        }
-        Delays.setAdded(options.environment().networked());
         if (options.selects(IdleCpu.ROW)) {
             new IdleCpu(server).measure(report);
         }
@@ -166,36 +148,36 @@ public final class BrokerBenchmark {
         return FullLog.isSelected() && options.selects(FullLog.REPLAY_ROW);
     }
 
-    private List<BenchRow> named(List<String> names) {
-        return BenchRow.selected(options).stream()
-                .filter(row ->
-                        names.contains(row.name()) && !comparison.failedRows().contains(row.name()))
-                .toList();
-    }
-
-    private void repeat(BenchOptions.Repeat repeat) throws Exception {
+    /** @param added what the rows add to the run's environment */
+    private void measure(List<BenchRow> selected, Environment added) throws Exception {
         for (BenchServer each : servers) {
-            each.switchTo(options.environment().plus(repeat.added()));
+            each.switchTo(options.environment().plus(added));
         }
         printEnvironment();
-        List<BenchRow> rows = named(repeated(repeat, options)).stream()
-                .map(row -> row.in(repeat.added()))
-                .toList();
-        new Rounds(servers, options).runAgain(round -> comparison.runRound(rows, round));
+        List<BenchRow> rows = selected.stream().map(row -> row.in(added)).toList();
+        if (!rows.isEmpty()) {
+            new Rounds(servers, options).run(round -> comparison.runRound(rows, round));
+        }
+        for (BenchRow row : selected) {
+            BenchRow measured = row.in(added);
+            if (options.profiled().contains(row.name()) && !comparison.failedRows().contains(measured.name())) {
+                profile.write(measured, comparison.reprise());
+            }
+        }
     }
 
     private void printEnvironment() throws Exception {
         out.printf(
-                "%d processors, load %.1f, Java %s, MariaDB %s, binary log %s; Artemis on %s journal; Narayana on its %s store; %d rounds of %d s%n",
+                "%d processors, load %.1f, Java %s, MariaDB %s, binary log %s; Artemis on %s journal; Narayana on its %s store; %d rounds of %.1f s%n",
                 Runtime.getRuntime().availableProcessors(),
                 systemLoad(),
                 Runtime.version(),
                 server.databaseVersion(),
                 server.environment().binlog() ? "on" : "off",
-                options.artemisJdbc() ? "JDBC" : server.artemisJournal(),
+                server.artemisJournal(),
                 BenchOptions.usesJournalStore() ? "journal" : "file",
                 options.rounds(),
-                options.window().toSeconds());
+                options.window().toMillis() / 1e3);
         out.println(server.databaseLatency());
     }
 

@@ -91,7 +91,7 @@ final class ClusterBenchmark {
                 for (int round = 1; round <= options.rounds(); round++) {
                     double owner = sample(cluster.node(0), "owner", row, round);
                     double other = sample(cluster.node(1), "non-owner", row, round);
-                    report.add(row.name() + "-ratio", "% of the owner's rate", true, 100 * other / owner);
+                    report.add(row.name() + "-ratio", "% of the owner's rate", Report.REPRISE, 100 * other / owner);
                 }
             }
         }
@@ -100,7 +100,7 @@ final class ClusterBenchmark {
     private double sample(ClusterNode node, String role, Row row, int round) throws Exception {
         Sample sample = load(node, row, options.window());
         sample.print(round, row.name(), role);
-        report.addRate(row.name() + "-" + role, row.workload(), true, sample);
+        report.addRate(row.name() + "-" + role, row.workload(), Report.REPRISE, sample);
         return sample.perSecond();
     }
 

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Measures rows on the brokers in turn, and records the results. Not thread-safe. */
 final class Comparison {
     private static final String BARE_JDBC = "bare JDBC";
+    private static final String CONTROL = "Control";
 
     /** Bare JDBC has little code to compile, so its discarded rounds are shorter. */
     private static final int BARE_WARM_UP_DIVISOR = 4;
@@ -22,11 +23,10 @@ final class Comparison {
     private final Set<String> failedRows = new HashSet<>();
     private final Map<String, JournalTrials> trialsByRow = new HashMap<>();
     private final List<Workloads> brokers = new ArrayList<>();
-    private final Workloads database;
-    private final List<Duration> journalTimeouts;
+    private final Workloads reprise;
     private final BenchServer server;
     private final Report report;
-    private final Report againstControl = new Report("Control");
+    private final Report againstControl = new Report(CONTROL);
     private final Path folder;
     private final boolean hasControl;
 
@@ -36,9 +36,8 @@ final class Comparison {
         this.hasControl = control != null;
         this.report = report;
         this.folder = folder;
-        journalTimeouts = options.artemisJdbc() ? List.of() : ArtemisSetup.journalTimeouts();
-        database = new Workloads(server, options, Peer.REPRISE);
-        options.peers().forEach(peer -> brokers.add(new Workloads(server, options, peer)));
+        reprise = new Workloads(server, options, Peer.REPRISE);
+        options.peers().forEach(peer -> brokers.add(peer == Peer.REPRISE ? reprise : new Workloads(server, options, peer)));
         if (control != null) {
             brokers.add(new Workloads(control, options, Peer.REPRISE));
         }
@@ -50,7 +49,12 @@ final class Comparison {
             brokers.forEach(broker -> run(row, broker, round));
             runBareJdbc(row, round);
         }
-        Collections.reverse(brokers);
+        Collections.rotate(brokers, 1);
+    }
+
+    /** It knows from the rounds so far how large a backlog lasts for the window. */
+    Workloads reprise() {
+        return reprise;
     }
 
     /** These are left out of the later rounds. */
@@ -64,7 +68,7 @@ final class Comparison {
             return;
         }
         try {
-            if (isReprise || journalTimeouts.isEmpty()) {
+            if (isReprise) {
                 measure(row, broker, round, label(broker));
             } else {
                 runOnJournal(row, broker, round);
@@ -81,7 +85,7 @@ final class Comparison {
         }
         try {
             boolean warmUp = round == Rounds.WARM_UP;
-            Sample sample = (warmUp ? database.withWindowDividedBy(BARE_WARM_UP_DIVISOR) : database).bareJdbc(traffic);
+            Sample sample = (warmUp ? reprise.withWindowDividedBy(BARE_WARM_UP_DIVISOR) : reprise).bareJdbc(traffic);
             sample.print(round, row.name(), BARE_JDBC);
             if (!warmUp) {
                 report.addBareJdbc(row.name(), sample);
@@ -106,18 +110,20 @@ final class Comparison {
     }
 
     private void runOnJournal(BenchRow row, Workloads artemis, int round) throws Exception {
-        JournalTrials trials = trialsByRow.computeIfAbsent(row.name(), unused -> new JournalTrials(journalTimeouts));
+        List<Duration> journalTimeouts = ArtemisSetup.journalTimeouts(artemis.peer());
+        JournalTrials trials = trialsByRow.computeIfAbsent(
+                row.name() + " " + artemis.peer(), unused -> new JournalTrials(journalTimeouts));
         if (round == Rounds.WARM_UP) {
             Workloads shortened = artemis.withWindowDividedBy(journalTimeouts.size());
             trials.runPass(timeout -> row.score(measureWith(timeout, row, shortened, round)));
         } else {
-            report.setJournalTimeout(row.name(), trials.best());
+            report.setJournalTimeout(row.name(), artemis.peer().column(), trials.best());
             measureWith(trials.best(), row, artemis, round);
         }
     }
 
     private Sample measureWith(Duration timeout, BenchRow row, Workloads artemis, int round) throws Exception {
-        server.setJournalTimeout(timeout);
+        server.setJournalTimeout(artemis.peer(), timeout);
         return measure(row, artemis, round, artemis.peer().label() + " " + JournalTrials.text(timeout));
     }
 
@@ -139,21 +145,21 @@ final class Comparison {
     private void record(BenchRow row, Workloads broker, Sample sample) throws IOException {
         boolean isReprise = broker.peer() == Peer.REPRISE;
         if (!isControl(broker)) {
-            add(report, row, isReprise, sample);
+            add(report, row, broker.peer().column(), sample);
             report.write(folder, "summary");
         }
         if (hasControl && isReprise) {
-            add(againstControl, row, !isControl(broker), sample);
+            add(againstControl, row, isControl(broker) ? CONTROL : Report.REPRISE, sample);
             againstControl.write(folder, "control");
         }
     }
 
-    private static void add(Report report, BenchRow row, boolean isReprise, Sample sample) {
+    private static void add(Report report, BenchRow row, String column, Sample sample) {
         if (row.kind() != BenchRow.Kind.LATENCY) {
-            report.addRate(row.name(), row.workload(), isReprise, sample);
+            report.addRate(row.name(), row.workload(), column, sample);
         }
         if (row.kind() == BenchRow.Kind.LATENCY || row.kind() == BenchRow.Kind.RATE_AND_LATENCY) {
-            report.addLatency(row.name(), row.workload(), isReprise, sample);
+            report.addLatency(row.name(), row.workload(), column, sample);
         }
     }
 }

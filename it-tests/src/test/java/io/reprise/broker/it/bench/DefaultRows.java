@@ -3,7 +3,7 @@ package io.reprise.broker.it.bench;
 import io.reprise.broker.it.bench.BenchRow.Kind;
 import java.util.stream.Stream;
 
-/** The rows of an application that tunes nothing, and the one option that a bean with one session needs. */
+/** The rows of an application that tunes nothing, and of the options that let its beans run ahead. */
 final class DefaultRows {
     private static final int LOW_RATE_PER_SECOND = 20;
 
@@ -20,6 +20,9 @@ final class DefaultRows {
                         "default-backlog-non-persistent",
                         "Backlog of non-persistent messages, transacted bean",
                         Traffic.to(BenchBean.DEFAULT).nonPersistent()),
+                backlog("default-backlog-xa", "transacted bean that inserts a row through XA", BenchBean.DEFAULT_XA),
+                backlog("dups-ok", "Dups-ok bean", BenchBean.DEFAULT_DUPS_OK),
+                backlog("dups-ok-single", "Dups-ok bean, 1 session", BenchBean.DUPS_OK_SINGLE),
                 backlog("default-backlog-no-tx", "bean without a transaction", BenchBean.DEFAULT_NO_TX),
                 backlog(
                         "ahead-no-tx",

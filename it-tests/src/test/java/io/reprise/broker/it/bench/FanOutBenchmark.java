@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 /** Row {@code live-fan-out}: the server's CPU time per delivery to many subscribers of one subject, beside Mosquitto's if it is installed. */
 final class FanOutBenchmark {
     static final String ROW = "live-fan-out";
+    private static final String MOSQUITTO = "Mosquitto";
 
     private static final int SUBSCRIBERS = 2_000;
     private static final List<Integer> BURSTS = List.of(1, 10);
@@ -20,7 +21,7 @@ final class FanOutBenchmark {
     private static final String TEXT = "01 01";
 
     private final BenchOptions options;
-    private final Report report = new Report("Mosquitto");
+    private final Report report = new Report(MOSQUITTO);
 
     private record Target(boolean isReprise, long pid, int mqttPort, FanOutClients.Kind kind, int port) {
         String name() {
@@ -124,7 +125,7 @@ final class FanOutBenchmark {
                 report.add(
                         ROW + "-" + kind.name().toLowerCase(Locale.ROOT) + "-" + burst,
                         "µs of CPU per delivery",
-                        target.isReprise(),
+                        target.isReprise() ? Report.REPRISE : MOSQUITTO,
                         micros);
             }
         }

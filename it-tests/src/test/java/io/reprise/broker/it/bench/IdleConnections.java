@@ -46,8 +46,8 @@ record IdleConnections(long serverPid, URI listener, ApplicationUser user) {
             }
             long bytesEach = (liveHeapBytes(serverPid) - heapBefore) / CONNECTIONS;
             long threads = count("task") - threadsBefore;
-            report.add("idle-" + listener.getScheme() + "-heap", "bytes each", Peer.REPRISE, (double) bytesEach);
-            report.add("idle-" + listener.getScheme() + "-threads", "added", Peer.REPRISE, (double) threads);
+            report.add("idle-" + listener.getScheme() + "-heap", "bytes each", Report.REPRISE, (double) bytesEach);
+            report.add("idle-" + listener.getScheme() + "-threads", "added", Report.REPRISE, (double) threads);
             assertThat(count("fd")).as("open sockets").isGreaterThan(CONNECTIONS);
             assertThat(bytesEach).as("heap per connection").isLessThan(20_000);
             assertThat(threads).as("added threads").isLessThan(20);

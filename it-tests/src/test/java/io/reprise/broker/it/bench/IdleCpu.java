@@ -23,7 +23,7 @@ record IdleCpu(BenchServer server) {
     private static final Pattern BROKER_THREADS = Pattern.compile("reprise|EE-Managed|default-threads");
 
     void measure(Report report) throws IOException, InterruptedException {
-        server.artemis().addIdleQueues(QUEUES);
+        server.artemis(Peer.ARTEMIS).addIdleQueues(QUEUES);
         Thread.sleep(SETTLING.toMillis());
         ThreadTimes before = ThreadTimes.of(server.pid());
         Thread.sleep(WINDOW.toMillis());
@@ -33,7 +33,7 @@ record IdleCpu(BenchServer server) {
         double seconds = used.nanos() / 1e9;
         long nanos =
                 broker.values().stream().mapToLong(ThreadTimes.Use::cpuNanos).sum();
-        report.add(ROW, "µs/s", Peer.REPRISE, nanos / 1e3 / seconds);
+        report.add(ROW, "µs/s", Report.REPRISE, nanos / 1e3 / seconds);
         broker.forEach((name, use) -> System.out.printf(
                 Locale.ROOT,
                 "%s %-15s %6.0f µs/s %6.1f waits/s%n",

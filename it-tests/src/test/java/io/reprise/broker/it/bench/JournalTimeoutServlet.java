@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 
 /**
  * Changes the buffer timeout of Artemis's journal, by reflection. Writing the attribute needs a reload, which
- * redeploys Reprise and discards its compiled code.
+ * redeploys Reprise and discards its compiled code. The JDBC store's counterpart, {@code jdbc-journal-sync-period}, has no
+ * attribute in WildFly.
  */
 @WebServlet("/timeout")
 public class JournalTimeoutServlet extends HttpServlet {
@@ -25,27 +26,44 @@ public class JournalTimeoutServlet extends HttpServlet {
     @Override
     protected void doPost(HttpServletRequest request, HttpServletResponse response) throws ServletException {
         try {
-            Object buffer = timedBuffer();
-            synchronized (buffer) {
-                field(buffer.getClass(), "timeout").setInt(buffer, Integer.parseInt(request.getParameter("nanos")));
-                replaceTimer(buffer);
+            Object storage = storageManager(request.getParameter("server"));
+            int nanos = Integer.parseInt(request.getParameter("nanos"));
+            if (storage.getClass().getSimpleName().startsWith("JDBC")) {
+                setSyncPeriod(call(storage, "getMessageJournal"), nanos);
+                setSyncPeriod(call(storage, "getBindingsJournal"), nanos);
+            } else {
+                setBufferTimeout(storage, nanos);
             }
         } catch (ReflectiveOperationException failure) {
-            throw new ServletException("Cannot change this Artemis's timeout; set bench.journalTimeout", failure);
+            throw new ServletException("Cannot change this Artemis's timeout", failure);
         }
     }
 
-    private static Object timedBuffer() throws ReflectiveOperationException {
+    private static Object storageManager(String server) throws ReflectiveOperationException {
         Object services = Class.forName("org.jboss.as.server.CurrentServiceContainer")
                 .getMethod("getServiceContainer")
                 .invoke(null);
         Object name = Class.forName("org.wildfly.extension.messaging.activemq.MessagingServices")
                 .getMethod("getActiveMQServiceName", String.class)
-                .invoke(null, "default");
+                .invoke(null, server);
         Object broker = call(call(services, "getRequiredService", name), "getValue");
-        Object storage = call(call(broker, "getDelegate"), "getStorageManager");
-        return field(Class.forName("org.apache.activemq.artemis.core.io.AbstractSequentialFileFactory"), "timedBuffer")
+        return call(call(broker, "getDelegate"), "getStorageManager");
+    }
+
+    private static void setSyncPeriod(Object journal, int nanos) throws ReflectiveOperationException {
+        Object timer = field(journal.getClass(), "syncTimer").get(journal);
+        timer.getClass().getMethod("setPeriod", long.class).invoke(timer, nanos / 1_000_000L);
+    }
+
+    private static void setBufferTimeout(Object storage, int nanos) throws ReflectiveOperationException {
+        Object buffer = field(
+                        Class.forName("org.apache.activemq.artemis.core.io.AbstractSequentialFileFactory"),
+                        "timedBuffer")
                 .get(call(storage, "getJournalSequentialFileFactory"));
+        synchronized (buffer) {
+            field(buffer.getClass(), "timeout").setInt(buffer, nanos);
+            replaceTimer(buffer);
+        }
     }
 
     /**

@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /** Measures QoS 1 from publishers to persistent sessions, on Reprise and, if it is installed, on RabbitMQ. */
 final class MqttBenchmark {
     private static final String REPRISE = "Reprise";
+    private static final String RABBIT_MQ = "RabbitMQ";
     private static final ApplicationUser USER = BenchServer.USER;
     private static final String PAYLOAD = "x".repeat(1024);
     private static final List<Row> ROWS = List.of(
@@ -50,7 +51,7 @@ final class MqttBenchmark {
             } else {
                 System.out.println("rabbitmq-server is not on the PATH; measuring MQTT on Reprise alone");
             }
-            Report report = new Report("RabbitMQ");
+            Report report = new Report(RABBIT_MQ);
             new Rounds(server, options).run(round -> {
                 measureAll(targets, options, round, report);
                 report.write(folder, "mqtt");
@@ -70,7 +71,7 @@ final class MqttBenchmark {
                 if (round != Rounds.WARM_UP) {
                     boolean ours = target.name().equals(REPRISE);
                     for (String queueType : ours ? List.of("classic", "quorum") : List.of(target.name())) {
-                        report.addRate(row.name() + "-" + queueType, "QoS 1, publish to consume", ours, sample);
+                        report.addRate(row.name() + "-" + queueType, "QoS 1, publish to consume", ours ? Report.REPRISE : RABBIT_MQ, sample);
                     }
                 }
             }

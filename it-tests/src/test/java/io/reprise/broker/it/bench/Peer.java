@@ -3,10 +3,12 @@ package io.reprise.broker.it.bench;
 import java.util.Locale;
 import java.util.Map;
 
-/** The source of the beans' messages: one of the server's two brokers, or an adapter without a broker. */
+/** The source of the beans' messages: one of the server's three brokers, or an adapter without a broker. */
 enum Peer {
     REPRISE("java:/jms/RepriseConnectionFactory", "broker-ear.ear#broker-rar.rar"),
     ARTEMIS("java:/JmsXA", "activemq-ra.rar"),
+    /** A second Artemis, which keeps its messages in Reprise's MariaDB. */
+    ARTEMIS_JDBC("java:/JmsJdbcXA", "activemq-jdbc.rar"),
     /** An adapter without a broker; its application sends nothing. */
     BROKERLESS("java:/JmsXA", BrokerlessAdapterArchive.NAME);
 
@@ -20,7 +22,20 @@ enum Peer {
 
     /** Returns the name that is used in output and in file names. */
     String label() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Returns the heading of its column in the report. */
+    String column() {
+        return switch (this) {
+            case REPRISE, BROKERLESS -> Report.REPRISE;
+            case ARTEMIS -> "Journal";
+            case ARTEMIS_JDBC -> "JDBC store";
+        };
+    }
+
+    boolean isArtemis() {
+        return this == ARTEMIS || this == ARTEMIS_JDBC;
     }
 
     /** Returns the file name of the benchmark application. */
@@ -47,8 +62,8 @@ enum Peer {
     Map<String, String> activation(String queue) {
         return switch (this) {
             case REPRISE -> Map.of("destinationType", "jakarta.jms.Queue", "destination", queue);
-            case ARTEMIS ->
-                Map.of("destinationType", "jakarta.jms.Queue", "destinationLookup", ArtemisSetup.jndiName(queue));
+            case ARTEMIS, ARTEMIS_JDBC ->
+                Map.of("destinationType", "jakarta.jms.Queue", "destinationLookup", ArtemisSetup.jndiName(this, queue));
             case BROKERLESS -> Map.of();
         };
     }

@@ -46,7 +46,6 @@ record Profile(BenchServer server, BenchOptions options, Path folder) {
 
     void write(BenchRow row, Workloads reprise) throws Exception {
         if (row.kind() == BenchRow.Kind.BACKLOG) {
-            reprise.measure(row); // finds the size of a backlog that lasts for the window
             reprise.observedBy(drain -> writeWhole(row.name(), drain)).measure(row);
             return;
         }

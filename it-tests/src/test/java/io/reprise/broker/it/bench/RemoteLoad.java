@@ -28,7 +28,7 @@ record RemoteLoad(Protocol protocol, int senders, int messagesPerCommit, boolean
     /** Returns the rate at which the listener receives, and leaves the queue empty. */
     Sample measure(BenchServer server, Peer peer, BenchOptions options) throws Exception {
         String address = server.listener(peer, protocol).getAuthority();
-        String queue = (peer == Peer.ARTEMIS ? "jms.queue." : "") + BenchRow.UNPAGED_QUEUE;
+        String queue = (peer.isArtemis() ? "jms.queue." : "") + BenchRow.UNPAGED_QUEUE;
         ApplicationUser user = BenchServer.USER;
         if (protocol == Protocol.AMQP) {
             String uri = "amqp://" + address + "?jms.forceAsyncSend=" + !waits;

@@ -102,7 +102,7 @@ final class ReplayBenchmark {
     }
 
     private static Report discarded() {
-        return new Report("");
+        return new Report();
     }
 
     private static Sample withDelays(BenchOptions options, Callable<Sample> timed) throws Exception {
@@ -115,12 +115,12 @@ final class ReplayBenchmark {
     }
 
     private void redoSingly(BenchBean... beans) throws Exception {
-        report.addRate(row, "Ordered redo", true, redo(REDONE_SINGLY, Map.of(), beans));
+        report.addRate(row, "Ordered redo", Report.REPRISE, redo(REDONE_SINGLY, Map.of(), beans));
     }
 
     private void redoInBatches(BenchBean... beans) throws Exception {
         report.addRate(
-                row, "Ordered redo in batches", true, redo(REDONE_IN_BATCHES, Map.of("batchSize", BATCH_SIZE), beans));
+                row, "Ordered redo in batches", Report.REPRISE, redo(REDONE_IN_BATCHES, Map.of("batchSize", BATCH_SIZE), beans));
     }
 
     /** Times a whole recovery, with nothing to restore. */
@@ -146,14 +146,14 @@ final class ReplayBenchmark {
         subscribe(LogServlet.RARE_TOPIC);
         Sample sample = timing.run(() -> replay(until(log.end()), count));
         finish(LogServlet.RARE_TOPIC, count);
-        report.add(row, "ms", true, 1e3 * count / sample.perSecond());
+        report.add(row, "ms", Report.REPRISE, 1e3 * count / sample.perSecond());
     }
 
     private void replayFirst() throws Exception {
         subscribe(LogServlet.RARE_TOPIC);
         Sample sample = timing.run(() -> replay(Map.of(), 1));
         cancel(LogServlet.RARE_TOPIC);
-        report.add(row, "ms", true, 1e3 / sample.perSecond());
+        report.add(row, "ms", Report.REPRISE, 1e3 / sample.perSecond());
     }
 
     private void replayCold() throws Exception {
@@ -163,13 +163,13 @@ final class ReplayBenchmark {
         Sample sample = timing.run(() -> replay(until(log.half()), count));
         long bytes = server.bytesRead() - bytesBefore;
         finish(ALL_TOPICS, count);
-        report.addRate(row, "Replay of messages with a commit each", true, sample);
-        report.add(row + "-bytes", "bytes read per message", true, (double) bytes / count);
+        report.addRate(row, "Replay of messages with a commit each", Report.REPRISE, sample);
+        report.add(row + "-bytes", "bytes read per message", Report.REPRISE, (double) bytes / count);
     }
 
     private void sendAlone() throws Exception {
         log.displaceCache();
-        report.addLatency(row, "One sender", true, timing.run(this::send));
+        report.addLatency(row, "One sender", Report.REPRISE, timing.run(this::send));
     }
 
     private void sendBesideReplay(Map<String, Object> request) throws Exception {
@@ -180,12 +180,12 @@ final class ReplayBenchmark {
             Sample sent = send();
             double perSecond =
                     1e9 * client.statistic(QUEUE, "replayedAckedMsgCount") / (System.nanoTime() - startNanos);
-            report.add(row + "-replayed", "replayed/s", true, perSecond);
+            report.add(row + "-replayed", "replayed/s", Report.REPRISE, perSecond);
             return sent;
         });
         log.awaitReceived(1);
         cancel(ALL_TOPICS);
-        report.addLatency(row, "One sender beside a replay", true, sample);
+        report.addLatency(row, "One sender beside a replay", Report.REPRISE, sample);
     }
 
     private Sample send() throws Exception {

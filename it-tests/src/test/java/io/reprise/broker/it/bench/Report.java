@@ -10,122 +10,109 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Collects the results of a run, and writes them as a Markdown table, as JSON and as a chart. Not thread-safe. */
+/** Collects the results of a run, and writes them as a Markdown table and as JSON. Not thread-safe. */
 final class Report {
-    static final String RATE = "messages/s";
+    private static final String RATE = "messages/s";
+    static final String REPRISE = "Reprise";
+    private static final String BARE_JDBC = "Bare JDBC";
 
     private final Map<String, String> workloads = new HashMap<>();
     private final Map<String, Row> rows = new LinkedHashMap<>();
-    private final Map<String, Duration> journalTimeouts = new LinkedHashMap<>();
-    private final String otherName;
+    private final List<String> journalTimeouts = new ArrayList<>();
+    private final List<String> others;
 
-    /** @param otherName the broker that Reprise is compared with */
-    Report(String otherName) {
-        this.otherName = otherName;
+    /** @param others the columns of the brokers that Reprise is compared with */
+    Report(String... others) {
+        this.others = Stream.concat(Stream.of(others), Stream.of(BARE_JDBC)).toList();
     }
 
-    /** One row of the report. The other broker's series is empty for rows without a comparison, such as plain JDBC inserts. */
-    record Row(String name, String unit, Series reprise, Series other, Series bareJdbc) {
-        /** Returns Reprise's median divided by the other broker's. For a duration, lower is better. */
-        double ratio() {
-            return reprise.isEmpty() || other.isEmpty() ? Double.NaN : reprise.median() / other.median();
+    /** One row of the report. A column's series is empty if the row does not apply to it. */
+    private record Row(String name, String unit, Map<String, Series> byColumn) {
+        Series series(String column) {
+            return byColumn.computeIfAbsent(column, unused -> new Series());
         }
 
-        /** Returns Reprise's median divided by that of bare JDBC. */
-        double shareOfBareJdbc() {
-            return reprise.isEmpty() || bareJdbc.isEmpty() ? Double.NaN : reprise.median() / bareJdbc.median();
+        double median(String column) {
+            return series(column).isEmpty() ? Double.NaN : series(column).median();
+        }
+
+        /** Returns Reprise's median divided by the column's. For a duration, lower is better. */
+        double ratio(String column) {
+            return median(REPRISE) / median(column);
         }
     }
 
-    void add(String name, String unit, Peer peer, double value) {
-        add(name, unit, peer == Peer.REPRISE, value);
+    void add(String name, String unit, String column, double value) {
+        series(name, unit, column).add(value);
     }
 
-    void add(String name, String unit, boolean isReprise, double value) {
-        series(name, unit, isReprise).add(value);
-    }
-
-    void addRate(String name, String workload, boolean isReprise, Sample sample) {
+    void addRate(String name, String workload, String column, Sample sample) {
         workloads.put(name, workload);
-        series(name, RATE, isReprise).add(sample.perSecond(), sample);
+        series(name, RATE, column).add(sample.perSecond(), sample);
     }
 
-    void addLatency(String name, String workload, boolean isReprise, Sample sample) {
+    void addLatency(String name, String workload, String column, Sample sample) {
         workloads.put(name + "-p50", workload + ": median, µs");
         workloads.put(name + "-p99", workload + ": 99th percentile, µs");
-        series(name + "-p50", "µs", isReprise).add(sample.measured().p50Micros(), sample);
-        series(name + "-p99", "µs", isReprise).add(sample.measured().p99Micros(), sample);
+        series(name + "-p50", "µs", column).add(sample.measured().p50Micros(), sample);
+        series(name + "-p99", "µs", column).add(sample.measured().p99Micros(), sample);
     }
 
     void addBareJdbc(String name, Sample sample) {
-        row(name, RATE).bareJdbc().add(sample.perSecond(), sample);
+        series(name, RATE, BARE_JDBC).add(sample.perSecond(), sample);
     }
 
-    void setJournalTimeout(String name, Duration timeout) {
-        journalTimeouts.put(name, timeout);
+    void setJournalTimeout(String name, String column, Duration timeout) {
+        String line = "| `%s` | %s | %s |%n".formatted(name, column, JournalTrials.text(timeout));
+        if (!journalTimeouts.contains(line)) {
+            journalTimeouts.add(line);
+        }
     }
 
-    private Series series(String name, String unit, boolean isReprise) {
-        Row row = row(name, unit);
-        return isReprise ? row.reprise() : row.other();
-    }
-
-    private Row row(String name, String unit) {
-        return rows.computeIfAbsent(name, unused -> new Row(name, unit, new Series(), new Series(), new Series()));
+    private Series series(String name, String unit, String column) {
+        return rows.computeIfAbsent(name, unused -> new Row(name, unit, new HashMap<>()))
+                .series(column);
     }
 
     boolean isEmpty() {
         return rows.isEmpty();
     }
 
+    private List<String> measuredOthers() {
+        return others.stream()
+                .filter(column -> rows.values().stream()
+                        .anyMatch(row -> !row.series(column).isEmpty()))
+                .toList();
+    }
+
     String markdown() {
-        boolean hasBareJdbc =
-                rows.values().stream().anyMatch(row -> !row.bareJdbc().isEmpty());
-        StringBuilder table = new StringBuilder(
-                "| Row | Workload | Reprise | %1$s | Ratio | Reprise CPU | %1$s CPU |%2$s%n|---|---|--:|--:|--:|--:|--:|%3$s%n"
-                        .formatted(
-                                otherName,
-                                hasBareJdbc ? " Bare JDBC | Reprise's share | Bare JDBC CPU |" : "",
-                                hasBareJdbc ? "--:|--:|--:|" : ""));
+        List<String> columns = measuredOthers();
+        StringBuilder table = new StringBuilder("| Row | Workload | Reprise | Reprise CPU |");
+        columns.forEach(column -> table.append(" %1$s | Ratio | %1$s CPU |".formatted(column)));
+        table.append("\n|---|---|--:|--:|" + "--:|--:|--:|".repeat(columns.size()) + "\n");
         for (Row row : rows.values()) {
-            table.append("| `%s` | %s | %s | %s | %s | %s | %s |%s%n"
-                    .formatted(
-                            row.name(),
-                            workload(row),
-                            text(row.reprise()),
-                            text(row.other()),
-                            Double.isNaN(row.ratio()) ? "" : number(row.ratio()),
-                            cpu(row.reprise()),
-                            cpu(row.other()),
-                            hasBareJdbc ? bareJdbcCells(row) : ""));
+            Series ours = row.series(REPRISE);
+            table.append("| `%s` | %s | %s | %s |".formatted(row.name(), workload(row), text(ours), cpu(ours)));
+            for (String column : columns) {
+                String ratio = Double.isFinite(row.ratio(column)) ? number(row.ratio(column)) : "";
+                table.append(" %s | %s | %s |".formatted(text(row.series(column)), ratio, cpu(row.series(column))));
+            }
+            table.append("\n");
         }
         if (!journalTimeouts.isEmpty()) {
-            table.append("%n| Row | %s's journal buffer timeout |%n|---|--:|%n".formatted(otherName));
-            journalTimeouts.forEach(
-                    (name, timeout) -> table.append("| `%s` | %s |%n".formatted(name, JournalTrials.text(timeout))));
+            table.append("\n| Row | Store | Best timeout |\n|---|---|--:|\n");
+            journalTimeouts.forEach(table::append);
         }
         return table.toString();
     }
 
-    private static String bareJdbcCells(Row row) {
-        double share = row.shareOfBareJdbc();
-        return " %s | %s | %s |"
-                .formatted(
-                        text(row.bareJdbc()),
-                        Double.isFinite(share) ? Math.round(100 * share) + " %" : "",
-                        cpu(row.bareJdbc()));
-    }
-
-    /** Writes the results so far to {@code name.json}, {@code name.md} and {@code name.svg}. */
+    /** Writes the results so far to {@code name.json} and {@code name.md}. */
     void write(Path folder, String name) throws IOException {
         writeJson(folder.resolve(name + ".json"));
         Files.writeString(folder.resolve(name + ".md"), markdown());
-        RateChart chart = new RateChart(otherName);
-        rows.values().stream()
-                .filter(row -> row.unit().equals(RATE) && Double.isFinite(row.ratio()))
-                .forEach(row -> chart.add(row, workload(row)));
-        Files.writeString(folder.resolve(name + ".svg"), chart.svg());
     }
 
     private String workload(Row row) {
@@ -146,19 +133,13 @@ final class Report {
 
     private void writeJson(Path file) throws IOException {
         List<String> lines = new ArrayList<>();
+        List<String> columns =
+                Stream.concat(Stream.of(REPRISE), measuredOthers().stream()).toList();
         for (Row row : rows.values()) {
-            lines.add(String.format(
-                    Locale.ROOT,
-                    "  {\"row\": \"%s\", \"unit\": \"%s\", \"reprise\": %s, \"%s\": %s, \"ratio\": %s%s}",
-                    row.name(),
-                    row.unit(),
-                    number(row.reprise().isEmpty() ? Double.NaN : row.reprise().median()),
-                    otherName.toLowerCase(Locale.ROOT),
-                    number(row.other().isEmpty() ? Double.NaN : row.other().median()),
-                    number(row.ratio()),
-                    row.bareJdbc().isEmpty()
-                            ? ""
-                            : ", \"bareJdbc\": " + number(row.bareJdbc().median())));
+            String medians = columns.stream()
+                    .map(column -> ", \"%s\": %s".formatted(column.toLowerCase(Locale.ROOT), number(row.median(column))))
+                    .collect(Collectors.joining());
+            lines.add("  {\"row\": \"%s\", \"unit\": \"%s\"%s}".formatted(row.name(), row.unit(), medians));
         }
         Files.createDirectories(file.toAbsolutePath().getParent());
         Files.writeString(file, "[\n" + String.join(",\n", lines) + "\n]\n");

@@ -6,7 +6,7 @@ import java.util.Locale;
 
 /**
  * Repeats a round of measurements. The first ones are discarded, until the server's JIT compiler is nearly idle for a
- * whole round: on two cores it takes minutes to compile both brokers, and takes their CPU meanwhile.
+ * whole round: on two cores it takes minutes to compile the brokers, and takes their CPU meanwhile.
  */
 record Rounds(List<BenchServer> servers, BenchOptions options) {
     /** The number of a round that is discarded. */
@@ -23,17 +23,8 @@ record Rounds(List<BenchServer> servers, BenchOptions options) {
     }
 
     void run(Round round) throws Exception {
-        runAfterWarmUp(round, options.warmUpRounds());
-    }
-
-    /** For rows whose code is compiled already. Discards only the rounds that {@link JournalTrials} needs. */
-    void runAgain(Round round) throws Exception {
-        runAfterWarmUp(round, Math.min(options.warmUpRounds(), JournalTrials.DECIDING_PASSES));
-    }
-
-    private void runAfterWarmUp(Round round, int maxWarmUpRounds) throws Exception {
         double compiling = 100;
-        for (int i = 0; i < maxWarmUpRounds && (compiling > WARM_PERCENT || i < JournalTrials.DECIDING_PASSES); i++) {
+        for (int i = 0; i < options.warmUpRounds() && (compiling > WARM_PERCENT || i < JournalTrials.DECIDING_PASSES); i++) {
             compiling = run(round, WARM_UP);
         }
         for (int number = 1; number <= options.rounds(); number++) {

@@ -113,8 +113,8 @@ final class StreamBenchmark {
 
     private void record(PublishQos qos, LoadResult measured) {
         String row = qos == PublishQos.GUARANTEED ? ROW : ROW + "-standard";
-        report.add(row + "-p50", "µs", Peer.REPRISE, measured.p50Micros());
-        report.add(row + "-p99", "µs", Peer.REPRISE, measured.p99Micros());
+        report.add(row + "-p50", "µs", Report.REPRISE, measured.p50Micros());
+        report.add(row + "-p99", "µs", Report.REPRISE, measured.p99Micros());
     }
 
     private LoadResult deliver(String round, SubjectStreams streams, PublishQos qos) throws Exception {

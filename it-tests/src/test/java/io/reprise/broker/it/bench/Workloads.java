@@ -16,7 +16,7 @@ final class Workloads {
 
     private static final int MESSAGE_HISTORY_MB = 10;
     private static final int MAX_AHEAD_BYTES = 20_000_000;
-    private static final int MIN_BACKLOG = 200;
+    private static final int MIN_BACKLOG = 100;
     private static final int MAX_BACKLOG = Integer.getInteger("bench.backlog", 100_000);
 
     private final BenchServer server;
@@ -75,7 +75,10 @@ final class Workloads {
         } finally {
             usedQueues.forEach(queue -> server.purge(peer, queue));
             usedQueues.clear();
-            if (peer == Peer.REPRISE) {
+            if (peer == Peer.ARTEMIS_JDBC) {
+                server.awaitJdbcStoreIdle();
+            }
+            if (peer != Peer.ARTEMIS) {
                 server.awaitReclaimed();
             }
         }
