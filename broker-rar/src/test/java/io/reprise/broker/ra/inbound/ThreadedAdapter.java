@@ -16,6 +16,7 @@ import io.reprise.broker.ra.inbound.activation.Activation;
 import io.reprise.broker.ra.inbound.activation.EndpointActivation;
 import io.reprise.broker.ra.inbound.destination.DestinationResolver;
 import io.reprise.broker.ra.inbound.settlement.AutoSettlement;
+import io.reprise.broker.ra.inbound.settlement.DupsOkSettlement;
 import io.reprise.broker.ra.jms.ConnectionSettings;
 import io.reprise.broker.ra.jms.RepriseConnectionFactory;
 import io.reprise.broker.ra.jms.RepriseQueue;
@@ -40,6 +41,7 @@ public final class ThreadedAdapter implements AutoCloseable {
     private static final Set<String> COMMITTERS = Set.of(
             "io.reprise.broker.ra.xa.BranchCompleter",
             AutoSettlement.class.getName(),
+            DupsOkSettlement.class.getName(),
             "io.reprise.broker.ra.inbound.ahead.UnconfirmedCommit");
 
     private final Set<Thread> deliveryThreads = ConcurrentHashMap.newKeySet();

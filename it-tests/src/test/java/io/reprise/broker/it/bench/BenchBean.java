@@ -64,8 +64,9 @@ enum BenchBean {
     }
 
     boolean isTransacted() {
-        return !isDupsOk() && !Set.of(SINGLE_NO_TX, AHEAD_NO_TX, AHEAD_PARALLEL, DEFAULT_NO_TX)
-                .contains(this);
+        return !isDupsOk()
+                && !Set.of(SINGLE_NO_TX, AHEAD_NO_TX, AHEAD_PARALLEL, DEFAULT_NO_TX)
+                        .contains(this);
     }
 
     private boolean isDupsOk() {

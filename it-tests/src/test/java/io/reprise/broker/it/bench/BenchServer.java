@@ -275,7 +275,8 @@ final class BenchServer implements AutoCloseable {
         call(
                 "POST",
                 "/%s/timeout?server=%s&nanos=%d"
-                        .formatted(JournalTimeoutServlet.APPLICATION, ArtemisSetup.serverName(peer), timeout.toNanos()));
+                        .formatted(
+                                JournalTimeoutServlet.APPLICATION, ArtemisSetup.serverName(peer), timeout.toNanos()));
     }
 
     Environment environment() {

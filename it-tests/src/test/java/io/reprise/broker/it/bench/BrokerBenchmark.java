@@ -160,7 +160,8 @@ public final class BrokerBenchmark {
         }
         for (BenchRow row : selected) {
             BenchRow measured = row.in(added);
-            if (options.profiled().contains(row.name()) && !comparison.failedRows().contains(measured.name())) {
+            if (options.profiled().contains(row.name())
+                    && !comparison.failedRows().contains(measured.name())) {
                 profile.write(measured, comparison.reprise());
             }
         }

@@ -37,7 +37,8 @@ final class Comparison {
         this.report = report;
         this.folder = folder;
         reprise = new Workloads(server, options, Peer.REPRISE);
-        options.peers().forEach(peer -> brokers.add(peer == Peer.REPRISE ? reprise : new Workloads(server, options, peer)));
+        options.peers()
+                .forEach(peer -> brokers.add(peer == Peer.REPRISE ? reprise : new Workloads(server, options, peer)));
         if (control != null) {
             brokers.add(new Workloads(control, options, Peer.REPRISE));
         }

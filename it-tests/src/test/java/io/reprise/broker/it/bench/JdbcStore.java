@@ -46,23 +46,41 @@ final class JdbcStore {
 
     /** It is one operation, because a broker starts at once, and would lock the default broker's directories. */
     private ModelNode addBroker() {
-        addStep(Map.of("journal-datasource", DATASOURCE, "journal-messages-table", "messages", "elytron-domain", "ApplicationDomain"));
+        addStep(Map.of(
+                "journal-datasource",
+                DATASOURCE,
+                "journal-messages-table",
+                "messages",
+                "elytron-domain",
+                "ApplicationDomain"));
         for (String directory : List.of("bindings", "journal", "large-messages", "paging")) {
             addStep(Map.of("path", "activemq-jdbc/" + directory), "path", directory + "-directory");
         }
         addStep(Map.of(), "security-setting", "#");
         addStep(
-                Map.of("send", true, "consume", true, "create-non-durable-queue", true, "delete-non-durable-queue", true),
+                Map.of(
+                        "send",
+                        true,
+                        "consume",
+                        true,
+                        "create-non-durable-queue",
+                        true,
+                        "delete-non-durable-queue",
+                        true),
                 "security-setting",
                 "#",
                 "role",
                 "guest");
         addStep(Map.of("max-size-bytes", 10 << 20, "page-size-bytes", 2 << 20), "address-setting", "#");
         for (String side : List.of("in-vm-acceptor", "in-vm-connector")) {
-            addStep(Map.of("server-id", 1), side, "in-vm").get("params", "buffer-pooling").set("false");
+            addStep(Map.of("server-id", 1), side, "in-vm")
+                    .get("params", "buffer-pooling")
+                    .set("false");
         }
-        ModelNode factory =
-                addStep(Map.of("transaction", "xa"), "pooled-connection-factory", PEER.adapter().replace(".rar", ""));
+        ModelNode factory = addStep(
+                Map.of("transaction", "xa"),
+                "pooled-connection-factory",
+                PEER.adapter().replace(".rar", ""));
         factory.get("entries").add(PEER.connectionFactory());
         factory.get("connectors").add("in-vm");
         return operation;

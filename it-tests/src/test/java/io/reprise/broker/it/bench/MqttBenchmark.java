@@ -71,7 +71,11 @@ final class MqttBenchmark {
                 if (round != Rounds.WARM_UP) {
                     boolean ours = target.name().equals(REPRISE);
                     for (String queueType : ours ? List.of("classic", "quorum") : List.of(target.name())) {
-                        report.addRate(row.name() + "-" + queueType, "QoS 1, publish to consume", ours ? Report.REPRISE : RABBIT_MQ, sample);
+                        report.addRate(
+                                row.name() + "-" + queueType,
+                                "QoS 1, publish to consume",
+                                ours ? Report.REPRISE : RABBIT_MQ,
+                                sample);
                     }
                 }
             }

@@ -120,7 +120,10 @@ final class ReplayBenchmark {
 
     private void redoInBatches(BenchBean... beans) throws Exception {
         report.addRate(
-                row, "Ordered redo in batches", Report.REPRISE, redo(REDONE_IN_BATCHES, Map.of("batchSize", BATCH_SIZE), beans));
+                row,
+                "Ordered redo in batches",
+                Report.REPRISE,
+                redo(REDONE_IN_BATCHES, Map.of("batchSize", BATCH_SIZE), beans));
     }
 
     /** Times a whole recovery, with nothing to restore. */

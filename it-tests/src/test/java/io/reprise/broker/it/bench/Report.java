@@ -137,7 +137,8 @@ final class Report {
                 Stream.concat(Stream.of(REPRISE), measuredOthers().stream()).toList();
         for (Row row : rows.values()) {
             String medians = columns.stream()
-                    .map(column -> ", \"%s\": %s".formatted(column.toLowerCase(Locale.ROOT), number(row.median(column))))
+                    .map(column ->
+                            ", \"%s\": %s".formatted(column.toLowerCase(Locale.ROOT), number(row.median(column))))
                     .collect(Collectors.joining());
             lines.add("  {\"row\": \"%s\", \"unit\": \"%s\"%s}".formatted(row.name(), row.unit(), medians));
         }

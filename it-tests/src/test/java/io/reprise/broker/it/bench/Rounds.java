@@ -24,7 +24,9 @@ record Rounds(List<BenchServer> servers, BenchOptions options) {
 
     void run(Round round) throws Exception {
         double compiling = 100;
-        for (int i = 0; i < options.warmUpRounds() && (compiling > WARM_PERCENT || i < JournalTrials.DECIDING_PASSES); i++) {
+        for (int i = 0;
+                i < options.warmUpRounds() && (compiling > WARM_PERCENT || i < JournalTrials.DECIDING_PASSES);
+                i++) {
             compiling = run(round, WARM_UP);
         }
         for (int number = 1; number <= options.rounds(); number++) {

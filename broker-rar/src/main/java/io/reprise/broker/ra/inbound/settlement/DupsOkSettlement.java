@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Acknowledges non-transacted deliveries in batches. A batch is sent when it is full, when it is older than 100 ms, or
  * when the session becomes idle. Messages whose acknowledgement is lost are redelivered. One batch is being committed
- * while the next is collected.
+ * while the next is collected. That one is sent before the session waits for the first, so two batches can share a commit.
  */
 public final class DupsOkSettlement implements Settlement {
     private static final int MAX_BATCH = 256;
@@ -28,8 +28,9 @@ public final class DupsOkSettlement implements Settlement {
     private final LongSupplier nanoTime;
     private WorkUnit currentBatch = new WorkUnit();
     private long batchStartNanos;
-    private @Nullable WorkUnit submittedBatch;
-    private @Nullable PendingOutcome outcome;
+    private @Nullable Submitted submitted;
+
+    private record Submitted(WorkUnit batch, PendingOutcome outcome) {}
 
     public DupsOkSettlement(CreditReceiver receiver, VpnAccess access, LongSupplier nanoTime) {
         this.receiver = receiver;
@@ -61,7 +62,8 @@ public final class DupsOkSettlement implements Settlement {
     @Override
     public void idle() {
         flush();
-        awaitBatch();
+        await(submitted);
+        submitted = null;
     }
 
     @Override
@@ -80,30 +82,28 @@ public final class DupsOkSettlement implements Settlement {
     }
 
     private void flush() {
-        awaitBatch();
-        if (currentBatch.isEmpty()) {
-            return;
-        }
+        Submitted earlier = submitted;
+        submitted = currentBatch.isEmpty() ? null : submitBatch();
+        await(earlier);
+    }
+
+    private @Nullable Submitted submitBatch() {
         WorkUnit batch = currentBatch;
         currentBatch = new WorkUnit();
         try {
-            outcome = access.vpn().submit(batch);
-            submittedBatch = batch;
+            return new Submitted(batch, access.vpn().submit(batch));
         } catch (BrokerException e) {
             BeanFailures.failUnacknowledged(receiver, batch.acknowledgements(), e);
+            return null;
         }
     }
 
-    private void awaitBatch() {
-        PendingOutcome pending = outcome;
-        WorkUnit batch = submittedBatch;
-        outcome = null;
-        submittedBatch = null;
-        if (pending != null && batch != null) {
+    private void await(@Nullable Submitted pending) {
+        if (pending != null) {
             try {
-                pending.await().orThrow();
+                pending.outcome().await().orThrow();
             } catch (BrokerException e) {
-                BeanFailures.failUnacknowledged(receiver, batch.acknowledgements(), e);
+                BeanFailures.failUnacknowledged(receiver, pending.batch().acknowledgements(), e);
             }
         }
     }

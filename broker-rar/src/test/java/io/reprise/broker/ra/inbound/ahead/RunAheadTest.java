@@ -472,6 +472,20 @@ class RunAheadTest {
     }
 
     @Test
+    void aDupsOkSessionStopsAfterTwoUnconfirmedBatches() throws Exception {
+        createQueue("plain", Map.of());
+        put(0, 900, Map.of());
+        properties.put("acknowledgeMode", "Dups-ok-acknowledge");
+        deploy(Bean.ONE_PLAIN);
+
+        stall(1);
+
+        assertThat(received).hasSizeBetween(2, 512);
+        finish();
+        assertThat(received).isEqualTo(numbers(0, 900));
+    }
+
+    @Test
     void aDupsOkBeanCannotSetTheBound() {
         properties.put("acknowledgeMode", "Dups-ok-acknowledge");
         properties.put("maxUnconfirmedMessages", "5");
