@@ -226,7 +226,8 @@ async function preview({ collection, name }, request) {
     lost > 0 && h(Field, { type: "checkbox", required: true, label: `Discard ${plural(lost, "message")}` }),
   ];
   async function run() {
-    const limits = discards ? { discardThroughMsgId: counts.discardThroughMsgId, maxDiscardedMsgCount: lost } : {};
+    const { discardThroughMsgId, discardCheck } = counts;
+    const limits = discards ? { discardThroughMsgId, discardCheck } : {};
     await act(path, "startReplay", { ...request, ...limits, acceptGap: counts.hasGap });
     location.assign(progress);
     return `Started a replay to ${name}.`;

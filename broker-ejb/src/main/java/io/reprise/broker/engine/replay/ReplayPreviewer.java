@@ -26,7 +26,7 @@ import io.reprise.broker.engine.state.VpnState;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.replay.ReplayPreview;
 import io.reprise.broker.model.replay.ReplayRange;
-import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.replay.ReplayRequest;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -63,13 +63,18 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
         }
     }
 
-    /** Returns the counts. They may or may not include messages that are published or acknowledged during the call. */
+    /**
+     * Returns the counts. They may or may not include messages that are published or acknowledged during the call. Throws if the request's
+     * {@code discardCheck} is out of date.
+     */
     public ReplayPreview preview(
-            EndpointConfig endpoint, ReplayPlan plan, ReplayStart start, boolean topicFilterEnabled) {
+            EndpointConfig endpoint, ReplayPlan plan, ReplayRequest request, boolean topicFilterEnabled) {
+        SparedMessages confirmed = SparedMessages.parse(request.backlog().discardCheck());
         long lastMsgId = core.summary().lastMsgId();
         long throughMsgId = Math.min(plan.throughMsgId(), lastMsgId);
         // Taken before the count, which would otherwise exceed the range if the log is trimmed meanwhile.
-        ReplayRange range = TrimmedPart.read(core).describe(locator.range(plan.fromMsgId(), throughMsgId), start);
+        ReplayRange range =
+                TrimmedPart.read(core).describe(locator.range(plan.fromMsgId(), throughMsgId), request.from());
         core.callOnCommitter(state -> new ReplayDecider(core).refusal(plan, endpoint, state))
                 .ifPresent(Rejected::orThrow);
         ReplayScope scope = core.callOnCommitter(state -> new StartingRoutes(core).fix(plan, endpoint));
@@ -89,6 +94,7 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
             }
         });
         Roaring64Bitmap matching = new Roaring64Bitmap();
+        Roaring64Bitmap matchingWaiting = new Roaring64Bitmap();
         String rejection = "";
         long logged = 0;
         long retriedCopies = 0;
@@ -107,9 +113,15 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
                     rejection = rejection.isEmpty() ? OversizedMessage.describe(slot, endpoint.settings()) : rejection;
                     matching.addLong(slot.msgId());
                     retriedCopies += retried;
+                    if (own + retried > 0) {
+                        matchingWaiting.addLong(slot.msgId());
+                    }
                 }
             }
             from = page.scannedThroughMsgId();
+        }
+        if (!confirmed.areAmong(matching)) {
+            DiscardLimit.outdated(endpoint).orThrow();
         }
         Removed removed = new Removed();
         if (!scope.keeps(1)) {
@@ -139,6 +151,8 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
                 brokenPoints(endpoint, plan, matching),
                 countReplaced(endpoint),
                 removed.lastNotCopiedMsgId,
+                SparedMessages.of(matchingWaiting, removed.lastNotCopiedMsgId, matching)
+                        .format(),
                 rejection);
     }
 
@@ -236,6 +250,7 @@ public record ReplayPreviewer(VpnCore core, LogReader log, ReplayLocator locator
                 brokenPoints(endpoint, plan, matching),
                 countReplaced(endpoint),
                 0,
+                SparedMessages.NONE.format(),
                 "");
     }
 

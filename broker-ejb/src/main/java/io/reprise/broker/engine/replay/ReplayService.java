@@ -164,9 +164,9 @@ public class ReplayService extends Feature<Replay> implements ReplaySpi {
                     .locate(core.directory().replayLog(), endpoint, replayId, request, replayAccess.byClient()));
             trimmed = request.consumed().isEmpty() ? TrimmedPart.read(core) : TrimmedPart.NONE;
             trimmed.requireWhole("replay of " + endpoint.label(), request.from());
-            ReplayPlan plan = LogReader.translatingReadFailures(() -> new DiscardLimit(endpoint, request.backlog())
-                    .enforce(
-                            located, () -> replayAccess.previewer().preview(endpoint, located, request.from(), false)));
+            DiscardLimit limit = LogReader.translatingReadFailures(
+                    () -> DiscardLimit.check(replayAccess.previewer(), endpoint, located, request));
+            ReplayPlan plan = limit.plan();
             boolean hasGap = false;
             if (request.consumed().isPresent()) {
                 ConsumedMessages consumed = ConsumedMessages.find(
@@ -180,7 +180,7 @@ public class ReplayService extends Feature<Replay> implements ReplaySpi {
                         plan, Redo.ofSingleReplay(request.consumed().get().parallel()));
             }
             LossRecorder losses = new LossRecorder(core, replayAccess.recoveries(), endpoint, plan, hasGap);
-            if (!new ReplayDecider(core).start(plan, losses)) {
+            if (!new ReplayDecider(core).start(plan, limit.refusal(), losses)) {
                 return Optional.empty();
             }
         } catch (BrokerException e) {
@@ -241,8 +241,7 @@ public class ReplayService extends Feature<Replay> implements ReplaySpi {
         return request.consumed()
                 .map(period -> ConsumedMessages.find(core, replayAccess.points(), endpoint, period))
                 .map(consumed -> previewer.preview(endpoint, consumed.narrow(plan, null), consumed, isFiltered))
-                .orElseGet(() -> new DiscardLimit(endpoint, request.backlog())
-                        .require(previewer.preview(endpoint, plan, request.from(), isFiltered)));
+                .orElseGet(() -> previewer.preview(endpoint, plan, request, isFiltered));
     }
 
     @Override

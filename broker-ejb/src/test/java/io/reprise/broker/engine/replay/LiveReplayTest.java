@@ -11,7 +11,7 @@ import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.delivery.BindRequest;
 import io.reprise.broker.model.endpoint.EndpointAttributes;
 import io.reprise.broker.model.endpoint.EndpointKind;
-import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayBacklog;
 import io.reprise.broker.model.replay.ReplayEnd;
@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -91,16 +92,20 @@ class LiveReplayTest extends ReplayFixture {
         assertThat(status().discardedWaitingMsgs()).isEqualTo(counted);
     }
 
+    /** As many counted messages are deleted as leave the replay, so the number to discard stays the same. */
     @ParameterizedTest
     @ValueSource(strings = {"trim", "unsubscribe"})
     void aDiscardIsRefusedIfMessagesHaveLeftTheReplaySinceItsPreview(String change) {
         broker.administration.addSubscription(EndpointKind.QUEUE, "q", TopicFilter.of("other"));
         List<String> waiting = new ArrayList<>(publish("other", 2));
-        waiting.addAll(publish("t/x", 2));
+        waiting.addAll(publish("t/x", 1));
+        publishDoomed(2);
+        waiting.addAll(publish("t/y", 1));
         ReplayRequest request = through(3).with(ReplayBacklog.DISCARD);
 
         sender.during(() -> {
             ReplayPreview preview = preview(request);
+            deleteDoomed();
             if (change.equals("trim")) {
                 log().trimBefore(logged(3));
             } else {
@@ -108,12 +113,59 @@ class LiveReplayTest extends ReplayFixture {
             }
 
             assertThatThrownBy(() -> start(request.with(ReplayBacklog.discardAsIn(preview))))
-                    .hasMessageContainingAll(
-                            "would discard: " + (preview.discardedMsgs() + 2),
-                            "the " + preview.discardedMsgs() + " that were confirmed");
+                    .hasMessageContaining("Preview the replay again");
         });
 
         assertThat(take(broker.consume("q"), andLive(waiting).size())).isEqualTo(andLive(waiting));
+    }
+
+    @Test
+    void aDiscardIsRefusedIfASubscriptionIsRemovedWhileItsStartIsChecked() {
+        for (int n = 0; n < 300; n++) {
+            publish("t/" + n, 1);
+        }
+        ReplayRequest request = through(299).with(ReplayBacklog.DISCARD);
+        ReplayRequest confirmed = request.with(ReplayBacklog.discardAsIn(preview(request)));
+        Thread caller = Thread.currentThread();
+        AtomicBoolean removed = new AtomicBoolean();
+        broker.script.onHeadRead(() -> {
+            if (Thread.currentThread().equals(caller) && !removed.getAndSet(true)) {
+                broker.administration.removeSubscription(EndpointKind.QUEUE, "q", TopicFilter.of("t/>"));
+            }
+        });
+
+        assertThatThrownBy(() -> start(confirmed)).hasMessageContaining("Preview the replay again");
+
+        assertThat(broker.spooled("q")).isEqualTo(300);
+    }
+
+    @Test
+    void consumersAndALaterEndDoNotRefuseADiscard() {
+        List<String> range = publish("t/x", 3);
+        publishDoomed(2);
+        publish("t/y", 1);
+        ReplayPreview preview = preview(through(2).with(ReplayBacklog.DISCARD));
+        try (ConsumerFlow flow = broker.bind("q")) {
+            take(flow.openSession(), 1);
+        }
+        deleteDoomed();
+
+        sender.during(() -> start(through(3).with(ReplayBacklog.discardAsIn(preview))));
+
+        assertThat(drainReplay()).isEqualTo(andLive(range));
+    }
+
+    private void publishDoomed(int count) {
+        for (int n = 0; n < count; n++) {
+            broker.publish(Message.to(TopicName.of("t/x"))
+                            .property("doomed", true)
+                            .build())
+                    .orThrow();
+        }
+    }
+
+    private void deleteDoomed() {
+        broker.administration.messages(EndpointKind.QUEUE, "q").delete("doomed = TRUE");
     }
 
     @ParameterizedTest
@@ -235,10 +287,6 @@ class LiveReplayTest extends ReplayFixture {
 
     private ReplayPreview preview(ReplayRequest request) {
         return broker.replay().preview(MANAGEMENT, EndpointKind.QUEUE, "q", request);
-    }
-
-    private ReplicationGroupMsgId logged(long msgId) {
-        return log().after(msgId - 1, 1).get(0).id();
     }
 
     private ReplayLog log() {

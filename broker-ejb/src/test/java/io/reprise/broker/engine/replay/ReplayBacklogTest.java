@@ -11,7 +11,6 @@ import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.EndpointMessages;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.message.Message;
-import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.replay.ReplayBacklog;
 import io.reprise.broker.model.replay.ReplayEnd;
@@ -46,10 +45,6 @@ class ReplayBacklogTest extends ReplayFixture {
                             .build()))
                     .orThrow();
         }
-    }
-
-    private ReplicationGroupMsgId logged(long msgId) {
-        return broker.administration.replayLog().after(msgId - 1, 1).get(0).id();
     }
 
     private void restart() {

@@ -8,6 +8,7 @@ import io.reprise.broker.engine.fixture.ReplayLogs;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.message.ReplicationGroupMsgId;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayState;
@@ -38,6 +39,10 @@ abstract class ReplayFixture {
 
     ReplayRange start(ReplayRequest request) {
         return broker.replay().start(MANAGEMENT, EndpointKind.QUEUE, "q", request);
+    }
+
+    ReplicationGroupMsgId logged(long msgId) {
+        return broker.administration.replayLog().after(msgId - 1, 1).get(0).id();
     }
 
     void cancel() {

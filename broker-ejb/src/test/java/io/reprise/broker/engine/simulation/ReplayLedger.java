@@ -42,10 +42,13 @@ final class ReplayLedger {
             int ratePerSecond,
             boolean keepsBacklog,
             Predicate<ExpectedCopy> discardable) {
-        List<ConfirmedMessage> selected = range.stream()
+        begin(endpoint, deliverable(endpoint, range), ratePerSecond, keepsBacklog, discardable);
+    }
+
+    static List<ConfirmedMessage> deliverable(EndpointLedger endpoint, List<ConfirmedMessage> range) {
+        return range.stream()
                 .filter(sent -> endpoint.matchesLogged(sent.send()) && !endpoint.ledger.withdrawn.contains(sent))
                 .toList();
-        begin(endpoint, selected, ratePerSecond, keepsBacklog, discardable);
     }
 
     static void startSelected(

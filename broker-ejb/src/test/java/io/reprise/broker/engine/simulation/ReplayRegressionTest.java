@@ -115,6 +115,18 @@ class ReplayRegressionTest {
                 new FinalDrain());
     }
 
+    @Test
+    void deletedMessageDoesNotMakeUpForATrimmedOneInADiscard() {
+        assertClean(
+                0,
+                Trace.Mode.SINGLE,
+                new EndpointSteps.Create("a", EndpointSteps.Type.EXCLUSIVE, "t/>"),
+                new SendSteps.Publish(0, false, List.of(Send.plain(1))),
+                new SendSteps.Publish(0, false, List.of(new Send(2, "t/0", 1, 4, 0, 0, 8, false, PERSISTENT, NONE))),
+                new ReplaySteps.DiscardAsPreviewed("a", 0, Selection.PROPERTY, 3),
+                new FinalDrain());
+    }
+
     private static void assertClean(long seed, Trace.Mode mode, Step... steps) {
         assertThat(Simulation.run(Trace.of(seed, mode, List.of(steps))).map(Failure::violation))
                 .isEmpty();

@@ -8,19 +8,20 @@ import io.reprise.broker.model.error.ErrorCode;
  *
  * @param followsRange whether they all wait until the range has been added. Those in the range are then not replayed
  * @param discardThroughMsgId those up to this id are deleted unless the replay delivers them; 0 for none
- * @param maxDiscardedMsgs the start is refused if it would delete more of them
+ * @param discardCheck the value from a preview, with which the start is refused if it could delete a message that the preview did not count;
+ *     empty for no check
  */
-public record ReplayBacklog(boolean followsRange, long discardThroughMsgId, long maxDiscardedMsgs) {
+public record ReplayBacklog(boolean followsRange, long discardThroughMsgId, String discardCheck) {
     /** The default. The waiting messages and the range are delivered in the order of publication, each message once. */
-    public static final ReplayBacklog IN_ORDER = new ReplayBacklog(false, 0, Long.MAX_VALUE);
+    public static final ReplayBacklog IN_ORDER = new ReplayBacklog(false, 0, "");
 
     /** The waiting messages follow the range, as with {@code keepBacklog=true}. */
-    public static final ReplayBacklog KEEP = new ReplayBacklog(true, 0, Long.MAX_VALUE);
+    public static final ReplayBacklog KEEP = new ReplayBacklog(true, 0, "");
 
     /** The range replaces all waiting messages, as with {@code keepBacklog=false}. */
-    public static final ReplayBacklog DISCARD = new ReplayBacklog(false, Long.MAX_VALUE, Long.MAX_VALUE);
+    public static final ReplayBacklog DISCARD = new ReplayBacklog(false, Long.MAX_VALUE, "");
 
-    /** Throws {@code INVALID_PARAMETER} for a negative number, or for an id together with {@code followsRange}. */
+    /** Throws {@code INVALID_PARAMETER} for a negative id, or for an id together with {@code followsRange}. */
     public ReplayBacklog {
         if (discardThroughMsgId < 0 || (followsRange && discardThroughMsgId != 0)) {
             throw BrokerException.refused(
@@ -29,10 +30,6 @@ public record ReplayBacklog(boolean followsRange, long discardThroughMsgId, long
                     discardThroughMsgId,
                     followsRange ? "0, because the backlog is kept" : "0 or a message id");
         }
-        if (maxDiscardedMsgs < 0) {
-            throw BrokerException.refused(
-                    ErrorCode.INVALID_PARAMETER, "maxDiscardedMsgs of a replay", maxDiscardedMsgs, "0 or more");
-        }
     }
 
     /** Returns the equivalent of the option {@code keepBacklog}. */
@@ -40,8 +37,8 @@ public record ReplayBacklog(boolean followsRange, long discardThroughMsgId, long
         return keepBacklog ? KEEP : DISCARD;
     }
 
-    /** Discards no more than a preview with {@link #DISCARD} has counted. Later messages stay in order. */
+    /** Discards only what a preview with {@link #DISCARD} has counted. Later messages stay in order. */
     public static ReplayBacklog discardAsIn(ReplayPreview preview) {
-        return new ReplayBacklog(false, preview.discardThroughMsgId(), preview.discardedMsgs());
+        return new ReplayBacklog(false, preview.discardThroughMsgId(), preview.discardCheck());
     }
 }

@@ -21,6 +21,7 @@ import java.util.List;
  * @param brokenRestorePoints the covered restore points that would no longer be covered after the replay; empty for a client
  * @param replacedMsgs the unconsumed messages of an unfinished replay, which would leave the endpoint because the new replay cancels that one
  * @param discardThroughMsgId the id of the last of the {@code discardedMsgs}, for {@link ReplayBacklog#discardAsIn}
+ * @param discardCheck an opaque text, for {@link ReplayBacklog#discardAsIn}
  * @param rejection names the first message that is too large for the endpoint, at which the replay would fail; empty if there is none
  */
 public record ReplayPreview(
@@ -37,6 +38,7 @@ public record ReplayPreview(
         List<String> brokenRestorePoints,
         long replacedMsgs,
         long discardThroughMsgId,
+        String discardCheck,
         String rejection) {
 
     /** Whether the start needs {@link ReplayStart#acceptGap} or {@link ConsumedPeriod#acceptGap}. */

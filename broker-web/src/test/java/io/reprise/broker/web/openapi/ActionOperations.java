@@ -371,11 +371,9 @@ final class ActionOperations {
                         "With keepBacklog=false: the value from a dry run, so that later messages are kept.",
                         0,
                         Long.MAX_VALUE)
-                .number(
-                        "maxDiscardedMsgCount",
-                        "With keepBacklog=false: discardedMsgCount from a dry run. The replay is refused if it would discard more.",
-                        0,
-                        Long.MAX_VALUE)
+                .text(
+                        "discardCheck",
+                        "With discardThroughMsgId: the value from the same dry run. The replay is refused if it could discard a message that the dry run did not count.")
                 .flag("dryRun", "Counts the affected messages without changing anything.")
                 .schema();
     }
@@ -397,7 +395,8 @@ final class ActionOperations {
                 .number("discardedMsgCount", "With dryRun: how many of the removed ones would not be delivered at all.")
                 .number(
                         "discardThroughMsgId",
-                        "With dryRun: the value for the start, which limits it to discarding these.")
+                        "With dryRun: the value for the start, which then keeps all later messages.")
+                .text("discardCheck", "With dryRun: the value for the start, which then discards only the counted messages.")
                 .number(
                         "keptMsgCount",
                         "With dryRun: how many would stay on the endpoint. Those that the replay selects count in matchingMsgCount too.")

@@ -99,7 +99,7 @@ public record ReplayCommands(Session session) {
         }
         if (Boolean.FALSE.equals(keepBacklog)) {
             request.put("discardThroughMsgId", Fields.number(plan, "discardThroughMsgId"));
-            request.put("maxDiscardedMsgCount", Fields.number(plan, "discardedMsgCount"));
+            request.put("discardCheck", Fields.text(plan, "discardCheck"));
         }
         JsonObject started = session.semp().action(Semp.queue(queue) + "/startReplay", request);
         LogCommands.noteTrim(session, started);

@@ -15,7 +15,7 @@ class ReplayCommandsTest {
     private static String state(String state, boolean caughtUp, int unconsumed) {
         return "{\"data\": {\"replayStartCount\": 1, \"replayState\": \"" + state + "\", \"replayCaughtUp\": "
                 + caughtUp + ", \"replayUnconsumedMsgCount\": " + unconsumed
-                + ", \"lastReplayFailureReason\": \"REPLAY_CANCELLED\"}}";
+                + ", \"lastReplayFailureReason\": \"REPLAY_MESSAGE_REJECTED\", \"lastReplayFailureDetail\": \"Message 2 is large.\"}}";
     }
 
     private void answer(String... bodies) {
@@ -26,13 +26,13 @@ class ReplayCommandsTest {
     @Test
     void aDiscardIsLimitedToWhatTheDryRunCounted() {
         answer(
-                "{\"data\": {\"removedMsgCount\": 20, \"discardedMsgCount\": 18, \"discardThroughMsgId\": 77}}",
+                "{\"data\": {\"removedMsgCount\": 20, \"discardCheck\": \"c\", \"discardThroughMsgId\": 77}}",
                 "{\"data\": {}}");
 
         broker.run(0, "replay start q --no-keep-backlog --yes");
 
         assertThat(broker.requests().get(1).body())
-                .contains("\"keepBacklog\":false", "\"discardThroughMsgId\":77", "\"maxDiscardedMsgCount\":18");
+                .contains("\"keepBacklog\":false", "\"discardThroughMsgId\":77", "\"discardCheck\":\"c\"");
     }
 
     @Test
@@ -54,7 +54,7 @@ class ReplayCommandsTest {
     void waitFailsWithTheReplay() {
         answer(state("failed", false, 0));
 
-        assertThat(broker.run(1, "replay wait q")).contains("REPLAY_CANCELLED");
+        assertThat(broker.run(1, "replay wait q")).contains("REPLAY_MESSAGE_REJECTED Message 2 is large.");
     }
 
     @Test
@@ -69,6 +69,18 @@ class ReplayCommandsTest {
         answer("{\"data\": {\"rejection\": \"Message 2 has 9 bytes\"}}");
 
         assertThat(broker.run(1, "replay start q")).contains("would fail", "Message 2 has 9 bytes");
+    }
+
+    @Test
+    void aStartBeforeTheLogNeedsAcceptGapUnlessItIsAnAge() {
+        broker.answerSemp(
+                "action/",
+                "{'hasGap':true,'unloggedBeforeTime':1700000000,'fromTime':1700000005,'summary':'It lacks some.'}");
+
+        assertThat(broker.run(1, "replay start q --from 1600000000")).contains("It lacks some. Add --accept-gap");
+        assertThat(broker.run(0, "replay start q --from 7d")).contains("lacks what was published before then");
+
+        assertThat(broker.requests().get(2).body()).isEqualTo("{\"fromTime\":1700000005}");
     }
 
     @Test

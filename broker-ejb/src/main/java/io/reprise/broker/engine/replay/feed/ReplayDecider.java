@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.replay.feed;
 
+import java.util.function.Function;
 import io.reprise.broker.engine.commit.AdmissionCheck;
 import io.reprise.broker.engine.commit.ConfigurationPlan;
 import io.reprise.broker.engine.commit.Draft;
@@ -66,14 +67,20 @@ public final class ReplayDecider {
 
     /** Starts a replay and waits for its entry. Returns false if its replay id was accepted before. */
     public boolean start(ReplayPlan plan, StoredWithStart alsoStored) {
-        return core.decide(0, (operation, draft) -> start(plan, alsoStored, operation, draft))
+        return start(plan, endpoint -> Optional.empty(), alsoStored);
+    }
+
+    /** Starts a replay unless the caller's own {@code refusal}, which runs on the committer thread, has a reason against it. */
+    public boolean start(
+            ReplayPlan plan, Function<EndpointConfig, Optional<Rejected>> refusal, StoredWithStart alsoStored) {
+        return core.decide(0, (operation, draft) -> start(plan, refusal, alsoStored, operation, draft))
                         .await()
                         .orThrow()
                         .messages()
                 > 0;
     }
 
-    private boolean start(ReplayPlan plan, StoredWithStart alsoStored, Operation start, Draft draft) {
+    private boolean start(ReplayPlan plan, Function<EndpointConfig, Optional<Rejected>> refusal, StoredWithStart alsoStored, Operation start, Draft draft) {
         if (!draft.isBlank()) {
             return false;
         }
@@ -84,7 +91,7 @@ public final class ReplayDecider {
             start.settle(new Rejected(ErrorCode.NOT_FOUND, "the endpoint was deleted before its replay began"));
             return true;
         }
-        Rejected rejection = validate(plan, endpoint, state);
+        Rejected rejection = refusal.apply(endpoint).orElse(validate(plan, endpoint, state));
         if (rejection != null) {
             start.settle(rejection);
             return true;

@@ -38,6 +38,7 @@ final class ReplayResponses {
         result.put("removedNotLoggedMsgCount", preview.removedNotLoggedMsgs());
         result.put("discardedMsgCount", preview.discardedMsgs());
         result.put("discardThroughMsgId", preview.discardThroughMsgId());
+        result.put("discardCheck", preview.discardCheck());
         result.put("replacesReplay", running.state().isRunning());
         result.put("replacedMsgCount", preview.replacedMsgs());
         result.put("keptMsgCount", preview.keptMsgs());

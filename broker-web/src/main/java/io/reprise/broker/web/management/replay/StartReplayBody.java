@@ -27,7 +27,7 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
     private static final String SELECTOR = "selector";
     private static final String KEEP_BACKLOG = "keepBacklog";
     private static final String DISCARD_THROUGH = "discardThroughMsgId";
-    private static final String MAX_DISCARDED = "maxDiscardedMsgCount";
+    private static final String DISCARD_CHECK = "discardCheck";
     private static final String CONSUMED_AFTER = "consumedAfter";
     private static final String CONSUMED_BEFORE = "consumedBefore";
     private static final String ACCEPT_GAP = "acceptGap";
@@ -44,7 +44,7 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
             SELECTOR,
             KEEP_BACKLOG,
             DISCARD_THROUGH,
-            MAX_DISCARDED,
+            DISCARD_CHECK,
             CONSUMED_AFTER,
             CONSUMED_BEFORE,
             ACCEPT_GAP,
@@ -117,18 +117,18 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
 
     private static ReplayBacklog backlog(JsonFields fields, ReplayBacklog byDefault) {
         ReplayBacklog backlog = fields.flag(KEEP_BACKLOG).map(ReplayBacklog::of).orElse(byDefault);
-        boolean discards = backlog.equals(ReplayBacklog.DISCARD);
-        long throughMsgId = discardLimit(fields, DISCARD_THROUGH, discards);
-        long maxMsgs = discardLimit(fields, MAX_DISCARDED, discards);
-        return discards ? new ReplayBacklog(false, throughMsgId, maxMsgs) : backlog;
-    }
-
-    private static long discardLimit(JsonFields fields, String name, boolean discards) {
-        Optional<Long> limit = fields.number(name, 0, Long.MAX_VALUE);
-        if (limit.isPresent() && !discards) {
-            fields.problems().addInvalid(name, limit.get().toString(), "only with " + KEEP_BACKLOG + "=false");
+        Optional<Long> throughMsgId = fields.number(DISCARD_THROUGH, 0, Long.MAX_VALUE);
+        Optional<String> check = fields.text(DISCARD_CHECK, "the value from a dry run");
+        if (check.isPresent() && throughMsgId.isEmpty()) {
+            fields.problems().addInvalid(DISCARD_CHECK, check.get(), "only with " + DISCARD_THROUGH);
         }
-        return limit.orElse(Long.MAX_VALUE);
+        if (throughMsgId.isPresent() && !backlog.equals(ReplayBacklog.DISCARD)) {
+            fields.problems()
+                    .addInvalid(DISCARD_THROUGH, throughMsgId.get().toString(), "only with " + KEEP_BACKLOG + "=false");
+        }
+        return throughMsgId
+                .map(msgId -> new ReplayBacklog(false, msgId, check.orElse("")))
+                .orElse(backlog);
     }
 
     private static int rate(JsonFields fields) {

@@ -14,6 +14,7 @@ import io.reprise.broker.model.replay.ReplayEnd;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.replay.ReplayState;
+import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.model.vpn.Replay;
@@ -21,6 +22,7 @@ import io.reprise.broker.web.Call;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestEngine;
 import io.reprise.broker.web.TestResponse;
+import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -164,7 +166,8 @@ class ReplayActionsTest {
                 "{'consumedAfter':'-PT0S','fromTime':'-PT0S'} | fromTime",
                 "{'consumedAfter':'-PT0S','keepBacklog':false} | keepBacklog",
                 "{'discardThroughMsgId':5} | only with keepBacklog=false",
-                "{'maxDiscardedMsgCount':5} | only with keepBacklog=false",
+                "{'keepBacklog':false,'discardCheck':'none'} | only with discardThroughMsgId",
+                "{'keepBacklog':false,'discardThroughMsgId':5,'discardCheck':'5'} | the value from its dry run",
                 "{'consumedAfter':'-PT1M','consumedBefore':'-PT2M'} | consumedBefore",
                 "{'consumedAfter':1800000000} | future",
                 "{'consumedAfter':''} | consumedAfter",
@@ -222,8 +225,26 @@ class ReplayActionsTest {
     }
 
     @Test
-    void endsAtATime() {
-        putAction("admin", QUEUE + "/startReplay", "{'fromTime':5,'toTime':5}");
+    void aStartBeforeTheLogsCreationSaysWhatItLacks() {
+        String early = "{'fromTime':'-PT1H','dryRun':true";
+        String listed = "{'fromTime':1700000000,'dryRun':true,'acceptGap':true}";
+
+        JsonObject accepted = putAction("admin", QUEUE + "/startReplay", early + ",'acceptGap':true}")
+                .data();
+
+        assertThat(accepted.getString("summary")).contains("lacks what was published before then");
+        assertThat(accepted.getInt("unloggedBeforeTime")).isEqualTo(1_700_000_000);
+        assertThat(accepted.getBoolean("hasGap")).isTrue();
+        assertThat(putAction("admin", QUEUE + "/startReplay", early + "}").sempDescription())
+                .endsWith("acceptGap=true");
+        assertThat(putAction("admin", QUEUE + "/startReplay", listed).data().getBoolean("hasGap"))
+                .isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"5", "'1970-01-01T00:00:05Z'"})
+    void anEndIncludesItsWholeSecond(String end) {
+        putAction("admin", QUEUE + "/startReplay", "{'fromTime':5,'toTime':" + end + "}");
 
         assertThat(requests())
                 .containsExactly(new ReplayRequest(
@@ -314,13 +335,19 @@ class ReplayActionsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aDiscardOfMoreThanWasConfirmedIsRefused(boolean dryRun) {
-        String body = "{'keepBacklog':false,'dryRun':" + dryRun + ",'maxDiscardedMsgCount':";
+    void aDiscardIsRefusedOnceItsCheckIsOutOfDate(boolean dryRun) {
+        String range = "{'keepBacklog':false,'toMsg':'" + engine.id(8) + "','dryRun':";
+        JsonObject counted =
+                putAction("admin", QUEUE + "/startReplay", range + "true}").data();
+        String body = range + dryRun + ",'discardThroughMsgId':10,'discardCheck':'" + counted.getString("discardCheck")
+                + "'}";
 
-        assertThat(putAction("admin", QUEUE + "/startReplay", body + "2}").sempDescription())
-                .contains("would discard: 3", "the 2 that were confirmed");
-        assertThat(putAction("admin", QUEUE + "/startReplay", body + "3}").status())
-                .isEqualTo(200);
+        server.vpn().removeSubscription(EndpointKind.QUEUE, "a/b", TopicFilter.of("wanted"));
+        assertThat(putAction("admin", QUEUE + "/startReplay", body).sempDescription())
+                .contains("Preview the replay again");
+
+        server.vpn().addSubscription(EndpointKind.QUEUE, "a/b", TopicFilter.of("wanted"));
+        assertThat(putAction("admin", QUEUE + "/startReplay", body).status()).isEqualTo(200);
     }
 
     @Test
