@@ -13,13 +13,10 @@ import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.replay.ReplayFailure;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts the results of the {@link Committer} since the broker started. Any thread may read the counters. */
 public final class CommitCounters {
-    private final Map<Long, Long> rejectedReplaysByEndpoint = new ConcurrentHashMap<>();
-    private final Map<Long, String> replayRejections = new ConcurrentHashMap<>();
     final LongAdder published = new LongAdder();
     final LongAdder duplicates = new LongAdder();
     final LongAdder unrouted = new LongAdder();
@@ -149,22 +146,5 @@ public final class CommitCounters {
             }
         });
         return result;
-    }
-
-    public void replayRefused(long endpointId) {
-        rejectedReplaysByEndpoint.merge(endpointId, 1L, Long::sum);
-    }
-
-    /** Records which message has failed an endpoint's replay. */
-    public void replayRejected(long endpointId, String cause) {
-        replayRejections.put(endpointId, cause);
-    }
-
-    public String lastReplayRejection(long endpointId) {
-        return replayRejections.getOrDefault(endpointId, "");
-    }
-
-    public long refusedReplays(long endpointId) {
-        return rejectedReplaysByEndpoint.getOrDefault(endpointId, 0L);
     }
 }

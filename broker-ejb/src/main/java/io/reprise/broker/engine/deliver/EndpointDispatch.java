@@ -9,6 +9,7 @@ import io.reprise.broker.engine.deliver.statistics.ConsumerOverride;
 import io.reprise.broker.engine.deliver.statistics.DispatchMetrics;
 import io.reprise.broker.engine.deliver.statistics.MessageStatus;
 import io.reprise.broker.engine.deliver.statistics.Refusals;
+import io.reprise.broker.engine.deliver.statistics.ReplayRefusals;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.log.AckRef;
 import io.reprise.broker.engine.log.HistoryNote;
@@ -50,6 +51,7 @@ public final class EndpointDispatch {
     private final RecentFailures failures = new RecentFailures();
     private final BacklogTrend trend = new BacklogTrend();
     private final BacklogSetbacks setbacks = new BacklogSetbacks();
+    private final ReplayRefusals replayRefusals = new ReplayRefusals();
     private volatile boolean receivesDeadLetters;
     private final OverlongDelays overlongDelays = new OverlongDelays(this);
     private volatile Optional<Discard> lastDiscard = Optional.empty();
@@ -410,6 +412,10 @@ public final class EndpointDispatch {
 
     public BacklogSetbacks setbacks() {
         return setbacks;
+    }
+
+    public ReplayRefusals replayRefusals() {
+        return replayRefusals;
     }
 
     public BacklogTrend trend() {

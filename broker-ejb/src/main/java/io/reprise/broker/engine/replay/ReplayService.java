@@ -4,6 +4,7 @@ import io.reprise.broker.engine.commit.CopyOperation;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.deliver.EndpointDispatch;
 import io.reprise.broker.engine.deliver.ReplayWakeup;
+import io.reprise.broker.engine.deliver.statistics.ReplayRefusals;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
 import io.reprise.broker.engine.erasure.EngineErasures;
@@ -184,7 +185,7 @@ public class ReplayService extends Feature<Replay> implements ReplaySpi {
                 return Optional.empty();
             }
         } catch (BrokerException e) {
-            core.counters().replayRefused(endpoint.id());
+            refusals(core, endpoint).startRefused();
             throw e;
         }
 
@@ -262,6 +263,11 @@ public class ReplayService extends Feature<Replay> implements ReplaySpi {
         return dispatch == null ? EndpointSummary.NONE : dispatch.storedSummary();
     }
 
+    private static ReplayRefusals refusals(VpnCore core, EndpointConfig endpoint) {
+        EndpointDispatch dispatch = core.dispatch().endpoint(endpoint.id());
+        return dispatch == null ? new ReplayRefusals() : dispatch.replayRefusals();
+    }
+
     @Override
     public ReplayStatus status(Caller caller, EndpointKind kind, String endpointName) {
         ReplayAccess replayAccess = replayAccess(caller);
@@ -275,7 +281,7 @@ public class ReplayService extends Feature<Replay> implements ReplaySpi {
                 replay.starts(),
                 replay.successes(),
                 replay.failures(),
-                replayAccess.core().counters().refusedReplays(endpoint.id()),
+                refusals(replayAccess.core(), endpoint).refusedStarts(),
                 replay.fedMsgs(),
                 replay.fedMsgs() - committed.replayedMessages(),
                 replay.startedMillis(),
@@ -296,7 +302,7 @@ public class ReplayService extends Feature<Replay> implements ReplaySpi {
                 committed.hasCaughtUp(),
                 committed.outcome().unconsumedMsgs(),
                 replay.failure() == ReplayFailure.MESSAGE_REJECTED
-                        ? replayAccess.core().counters().lastReplayRejection(endpoint.id())
+                        ? refusals(replayAccess.core(), endpoint).lastRejection()
                         : "");
     }
 

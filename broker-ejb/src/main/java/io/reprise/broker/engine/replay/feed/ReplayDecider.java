@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.replay.feed;
 
-import java.util.function.Function;
 import io.reprise.broker.engine.commit.AdmissionCheck;
 import io.reprise.broker.engine.commit.ConfigurationPlan;
 import io.reprise.broker.engine.commit.Draft;
@@ -40,6 +39,7 @@ import io.reprise.broker.model.topic.TopicFilter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,7 +80,12 @@ public final class ReplayDecider {
                 > 0;
     }
 
-    private boolean start(ReplayPlan plan, Function<EndpointConfig, Optional<Rejected>> refusal, StoredWithStart alsoStored, Operation start, Draft draft) {
+    private boolean start(
+            ReplayPlan plan,
+            Function<EndpointConfig, Optional<Rejected>> refusal,
+            StoredWithStart alsoStored,
+            Operation start,
+            Draft draft) {
         if (!draft.isBlank()) {
             return false;
         }
@@ -232,7 +237,7 @@ public final class ReplayDecider {
             }
         }
         if (!copies.rejection.isEmpty()) {
-            core.counters().replayRejected(endpoint.id(), copies.rejection);
+            core.dispatchOf(endpoint).replayRefusals().messageRejected(copies.rejection);
             end(endpointState, ReplayFailure.MESSAGE_REJECTED, draft);
         } else {
             long cursorMsgId = copies.complete ? feed.throughMsgId() : copies.cursor(feed.fromMsgId());
