@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.log;
 
+import io.reprise.broker.model.message.MalformedWireException;
 import io.reprise.broker.model.message.WireReader;
 import io.reprise.broker.model.message.WireWriter;
 import java.util.List;
@@ -37,6 +38,7 @@ public record ReplayScope(
     private static final int MOVABLE_START = 1 << 5;
     private static final int MERGES = 1 << 6;
     private static final int DATED_ADDRESS = 1 << 7;
+    private static final int KNOWN_FLAGS = (DATED_ADDRESS << 1) - 1;
 
     public ReplayScope(String selector, boolean keepsBacklog) {
         this(selector, keepsBacklog, null, null, null, null, false, Long.MAX_VALUE);
@@ -111,7 +113,7 @@ public record ReplayScope(
                 | (redo == null ? 0 : REDOES)
                 | (movableStart ? MOVABLE_START : 0)
                 | (merges() ? MERGES : 0);
-        out.writeString(selector).writeByte(flags);
+        out.writeString(selector).writeVarInt(flags);
         writeSelection(out);
         if (redo != null) {
             redo.write(out);
@@ -133,10 +135,13 @@ public record ReplayScope(
         }
     }
 
-    /** Reads the output of {@link #write}, or throws a {@code MalformedWireException}. */
+    /** Reads the output of {@link #write}, or throws a {@link MalformedWireException}. */
     public static ReplayScope read(WireReader in) {
         String selector = in.readString();
-        int flags = in.readByte();
+        int flags = in.readVarInt();
+        if ((flags & ~KNOWN_FLAGS) != 0) {
+            throw new MalformedWireException("flags " + flags + " of a replay are unknown");
+        }
         return new ReplayScope(
                 selector,
                 (flags & KEEPS_BACKLOG) != 0,

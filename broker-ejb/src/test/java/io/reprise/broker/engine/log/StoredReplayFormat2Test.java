@@ -1,6 +1,7 @@
 package io.reprise.broker.engine.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.engine.log.Consumption.Commit;
 import io.reprise.broker.engine.log.Consumption.Sends;
@@ -39,13 +40,20 @@ class StoredReplayFormat2Test {
     @Test
     void readsAndWritesTheCreationOfAClientsQueue() {
         ReplayScope scope = ReplayScope.REPLACE.with(new ReplayRoutes("", List.of(), TIME));
-        byte[] stored = HexFormat.of().parseHex("00" + "82" + "0000" + "80d095ffbc31");
+        byte[] stored = HexFormat.of().parseHex("00" + "8201" + "0000" + "80d095ffbc31");
         WireWriter out = new WireWriter(16);
 
         scope.write(out);
 
         assertThat(out.toByteArray()).isEqualTo(stored);
         assertThat(ReplayScope.read(new WireReader(stored))).isEqualTo(scope);
+    }
+
+    @Test
+    void anUnknownFlagOfAScopeIsRefused() {
+        WireReader stored = new WireReader(HexFormat.of().parseHex("00" + "8002"));
+
+        assertThatThrownBy(() -> ReplayScope.read(stored)).hasMessageContaining("flags 256 of a replay are unknown");
     }
 
     @Test
