@@ -137,7 +137,7 @@ function Scope({ alwaysKeeps }) {
     h(Field, {
       label: "Waiting messages",
       name: "backlog",
-      options: { merge: "Deliver them in order", keep: "Deliver them afterwards", replace: "Discard them" },
+      options: { merge: "Deliver them in order", keep: "Hold them until the range is added", replace: "Discard them" },
       disabled: alwaysKeeps,
       value: alwaysKeeps ? "keep" : chosen,
       onChange: (/** @type {Event} */ event) => setChosen(valueOf(event)),

@@ -30,7 +30,7 @@ final class AuditedReplay {
             AuditedEndpoint endpoint, ReplayPreview dryRun, ReplayBacklog backlog, Map<Long, AuditedSend> selected) {
         this.endpoint = endpoint;
         this.dryRun = dryRun;
-        this.keepsBacklog = backlog.followsRange();
+        this.keepsBacklog = backlog.heldBack();
         this.merges = backlog.equals(ReplayBacklog.IN_ORDER);
         this.selected = selected;
     }

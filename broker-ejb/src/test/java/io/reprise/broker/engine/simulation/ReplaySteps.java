@@ -13,6 +13,7 @@ import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.spi.AdministrationSpi;
 import io.reprise.broker.model.topic.TopicFilter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,12 +87,15 @@ final class ReplaySteps {
             List<ConfirmedMessage> selected =
                     log.subList(from, to).stream().filter(selection::selects).toList();
             boolean discards = backlog.equals(ReplayBacklog.DISCARD);
-            ReplayLedger.start(endpoint, selected, ratePerSecond, backlog.followsRange(), copy -> discards);
+            ReplayLedger.start(endpoint, selected, ratePerSecond, backlog.heldBack(), copy -> discards);
             endpoint.replay.checkDryRun(endpoint, dryRun, discards);
         }
     }
 
-    /** Previews a replay that discards the backlog, sends another message, and starts the replay as previewed. That message must stay. */
+    /**
+     * Previews a replay that discards the backlog, sends another message, and starts the replay as previewed. It may discard only what the
+     * preview counted. After every other send, the log is trimmed and waiting messages are deleted too.
+     */
     record DiscardAsPreviewed(String name, int ratePerSecond, Selection selection, int number) implements Step {
         static DiscardAsPreviewed draw(RandomChoices choices) {
             return new DiscardAsPreviewed(
@@ -110,26 +114,42 @@ final class ReplaySteps {
             ReplayRequest request = new ReplayRequest(
                     new ReplayStart.Beginning(), new ReplayEnd.WholeLog(), ratePerSecond, selection.text, false);
             ReplayPreview preview = world.replay().preview(MANAGEMENT, endpoint.kind(), name, request);
-            long through = preview.discardThroughMsgId();
-            List<ExpectedCopy> counted = List.copyOf(endpoint.copies);
-            List<ConfirmedMessage> loggedBefore = List.copyOf(world.ledger.logged());
-            new SendSteps.Publish(0, false, List.of(Send.plain(number, 8))).apply(world);
-            world.checkWithinStep.run();
+            List<ExpectedCopy> covered = endpoint.copies.stream()
+                    .filter(copy -> copy.msgId <= preview.discardThroughMsgId())
+                    .toList();
+            List<ConfirmedMessage> replayedBefore = ReplayLedger.deliverable(endpoint, selected(world));
+            for (Step step : meanwhile()) {
+                step.apply(world);
+                world.checkWithinStep.run();
+            }
+            List<ConfirmedMessage> dropped = new ArrayList<>(replayedBefore);
+            dropped.removeAll(selected(world));
             try {
                 world.replay()
                         .start(MANAGEMENT, endpoint.kind(), name, request.with(ReplayBacklog.discardAsIn(preview)));
             } catch (BrokerException refused) {
-                // The send can trim a waiting message from a full log.
-                boolean lostOne = !world.ledger.logged().containsAll(loggedBefore);
-                if (lostOne && String.valueOf(refused.getMessage()).contains("that were confirmed")) {
+                if (!dropped.isEmpty() && String.valueOf(refused.getMessage()).contains("Preview the replay again")) {
                     return;
                 }
                 throw refused;
             }
-            List<ConfirmedMessage> selected =
-                    world.ledger.logged().stream().filter(selection::selects).toList();
-            ReplayLedger.start(
-                    endpoint, selected, ratePerSecond, false, copy -> counted.contains(copy) && copy.msgId <= through);
+            List<ExpectedCopy> uncounted = endpoint.copies.stream()
+                    .filter(copy -> covered.contains(copy) && dropped.contains(copy.sent))
+                    .toList();
+            Violation.check(uncounted.isEmpty(), "discard", "%s did not count %s", preview, uncounted);
+            ReplayLedger.start(endpoint, selected(world), ratePerSecond, false, covered::contains);
+        }
+
+        private List<Step> meanwhile() {
+            Step send = new SendSteps.Publish(0, false, List.of(Send.plain(number, 8)));
+            return number % 2 == 0
+                    ? List.of(send)
+                    : List.of(
+                            send, new Trim(50), new EndpointSteps.MessageAction(name, Selection.CORRELATION_ID, false));
+        }
+
+        private List<ConfirmedMessage> selected(World world) {
+            return world.ledger.logged().stream().filter(selection::selects).toList();
         }
     }
 

@@ -6,29 +6,29 @@ import io.reprise.broker.model.error.ErrorCode;
 /**
  * What a replay does with the messages that wait on its endpoint when it starts; see docs/replay.md.
  *
- * @param followsRange whether they all wait until the range has been added. Those in the range are then not replayed
+ * @param heldBack whether they are all held back until the range has been added. None of them is then replayed
  * @param discardThroughMsgId those up to this id are deleted unless the replay delivers them; 0 for none
  * @param discardCheck the value from a preview, with which the start is refused if it could delete a message that the preview did not count;
  *     empty for no check
  */
-public record ReplayBacklog(boolean followsRange, long discardThroughMsgId, String discardCheck) {
+public record ReplayBacklog(boolean heldBack, long discardThroughMsgId, String discardCheck) {
     /** The default. The waiting messages and the range are delivered in the order of publication, each message once. */
     public static final ReplayBacklog IN_ORDER = new ReplayBacklog(false, 0, "");
 
-    /** The waiting messages follow the range, as with {@code keepBacklog=true}. */
+    /** The waiting messages are not replayed, and are held back until the range has been added, as with {@code keepBacklog=true}. */
     public static final ReplayBacklog KEEP = new ReplayBacklog(true, 0, "");
 
     /** The range replaces all waiting messages, as with {@code keepBacklog=false}. */
     public static final ReplayBacklog DISCARD = new ReplayBacklog(false, Long.MAX_VALUE, "");
 
-    /** Throws {@code INVALID_PARAMETER} for a negative id, or for an id together with {@code followsRange}. */
+    /** Throws {@code INVALID_PARAMETER} for a negative id, or for an id together with {@code heldBack}. */
     public ReplayBacklog {
-        if (discardThroughMsgId < 0 || (followsRange && discardThroughMsgId != 0)) {
+        if (discardThroughMsgId < 0 || (heldBack && discardThroughMsgId != 0)) {
             throw BrokerException.refused(
                     ErrorCode.INVALID_PARAMETER,
                     "discardThroughMsgId of a replay",
                     discardThroughMsgId,
-                    followsRange ? "0, because the backlog is kept" : "0 or a message id");
+                    heldBack ? "0, because the backlog is kept" : "0 or a message id");
         }
     }
 

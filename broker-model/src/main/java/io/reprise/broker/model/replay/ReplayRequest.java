@@ -50,9 +50,9 @@ public record ReplayRequest(
         return new ReplayRequest(from, to, ratePerSecond, selector, waiting, consumed);
     }
 
-    /** Returns whether the waiting messages follow the range. */
+    /** Returns whether the waiting messages are held back until the range has been added. */
     public boolean keepBacklog() {
-        return backlog.followsRange();
+        return backlog.heldBack();
     }
 
     /** Returns a request to replay from {@code start} to the end of the log, without a rate limit. */

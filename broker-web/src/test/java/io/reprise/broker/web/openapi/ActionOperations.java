@@ -365,7 +365,7 @@ final class ActionOperations {
                 .text("selector", "Replays only the messages that match this message selector.")
                 .flag(
                         "keepBacklog",
-                        "True delivers the waiting messages after the range, and false discards those that it does not select. Without it, they are delivered with the range, in the order of publication.")
+                        "True replays none of the waiting messages, and holds them back until the range has been added. False discards those that the replay does not select. Without it, they are delivered with the range, in the order of publication.")
                 .number(
                         "discardThroughMsgId",
                         "With keepBacklog=false: the value from a dry run, so that later messages are kept.",
