@@ -229,6 +229,12 @@ record EngineReplayLog(CallScope scope) implements ReplayLog {
     }
 
     @Override
+    public List<String> coveredRestorePoints() {
+        return translatingReadFailures(
+                () -> scope.epoch().state(RestorePointCatalog.class).brokenByDeletion(true, List.of()));
+    }
+
+    @Override
     public List<String> restorePointsNeeding(long throughMsgId) {
         long lastMsgId =
                 Math.min(throughMsgId, accessAfterSends().core().summary().lastMsgId());

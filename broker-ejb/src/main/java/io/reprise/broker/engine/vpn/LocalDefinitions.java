@@ -9,9 +9,7 @@ import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.feature.VpnEpoch;
 import io.reprise.broker.engine.repair.DamagedVpn;
-import io.reprise.broker.engine.replay.point.PointCoverage;
 import io.reprise.broker.engine.replay.point.RestorePointCatalog;
-import io.reprise.broker.engine.replay.point.StoredPoint;
 import io.reprise.broker.model.definition.DataLoss;
 import io.reprise.broker.model.definition.DefinitionNames;
 import io.reprise.broker.model.definition.DefinitionProblem;
@@ -63,12 +61,10 @@ record LocalDefinitions(VpnSupervisor supervisor) implements VpnDefinitions {
                 .collect(Collectors.toSet());
         boolean deletesLog =
                 deletions.stream().anyMatch(each -> each.collection().equals(DefinitionNames.REPLAY_LOGS));
-        PointCoverage coverage = epoch.state(RestorePointCatalog.class).coverage();
         List<EndpointConfig> endpoints = epoch.core().directory().all().stream()
-                .filter(each ->
-                        deletesLog || deleted.contains(List.of(DefinitionNames.collection(each.kind()), each.name())))
+                .filter(each -> deleted.contains(List.of(DefinitionNames.collection(each.kind()), each.name())))
                 .toList();
-        return coverage.coveredForAny(endpoints).stream().map(StoredPoint::name).toList();
+        return epoch.state(RestorePointCatalog.class).brokenByDeletion(deletesLog, endpoints);
     }
 
     @Override

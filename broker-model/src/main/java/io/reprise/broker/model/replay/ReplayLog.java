@@ -95,6 +95,10 @@ public interface ReplayLog {
     @Forwarded(QUERY)
     long countBefore(ReplicationGroupMsgId id);
 
+    /** Names the {@link RestorePoint}s that the log covers, and that its deletion would break. The oldest comes first. */
+    @Forwarded(QUERY)
+    List<String> coveredRestorePoints();
+
     /** Names the {@link RestorePoint}s that are covered, and would not stay so without the messages up to this id. The oldest comes first. */
     @Forwarded(QUERY)
     List<String> restorePointsNeeding(long throughMsgId);

@@ -7,6 +7,11 @@ import java.util.Optional;
 public final class BrokenPoints {
     private BrokenPoints() {}
 
+    /** Returns the warnings of a response: one sentence, or none if there are no names. */
+    public static List<String> warnings(List<String> names) {
+        return describe(names).map(broken -> broken + ".").stream().toList();
+    }
+
     /** Returns a sentence without its full stop; empty if there are no names. */
     public static Optional<String> describe(List<String> names) {
         return names.isEmpty()

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
@@ -138,13 +139,11 @@ public final class PointCoverage implements BackgroundTask {
 
     /** Returns the covered points that were taken for an endpoint, oldest first. */
     public List<StoredPoint> coveredFor(EndpointConfig endpoint) {
-        return coveredForAny(List.of(endpoint));
+        return covered(point -> point.isFor(endpoint));
     }
 
-    public synchronized List<StoredPoint> coveredForAny(List<EndpointConfig> chosen) {
-        return refresh().stream()
-                .filter(point -> chosen.stream().anyMatch(point::isFor) && isCovered(point))
-                .toList();
+    synchronized List<StoredPoint> covered(Predicate<StoredPoint> chosen) {
+        return refresh().stream().filter(chosen.and(this::isCovered)).toList();
     }
 
     /** Returns the points, given oldest first, since which the endpoint has acknowledged one of these messages. */

@@ -66,6 +66,13 @@ public final class RestorePointCatalog {
         return coverage.needing(throughMsgId, waiting);
     }
 
+    /** Names the covered points that the deletion of the log, or of these endpoints, breaks, oldest first. Blocks on the database. */
+    public List<String> brokenByDeletion(boolean ofLog, List<EndpointConfig> endpoints) {
+        return coverage.covered(point -> ofLog || endpoints.stream().anyMatch(point::isFor)).stream()
+                .map(StoredPoint::name)
+                .toList();
+    }
+
     private static boolean holdsAny(EndpointState endpoint, long fromMsgId, long throughMsgId) {
         List<Long> firstIds = new ArrayList<>(List.of(endpoint.firstPostponedMsgId()));
         for (int lane : endpoint.laneNumbers()) {

@@ -77,15 +77,9 @@ public final class ReplayLogActions extends EngineResource {
         long throughMsgId = olderThan
                 .map(vpn.replayLog()::beforeTime)
                 .orElseGet(() -> before.orElseThrow().msgId() - 1);
-        List<String> warnings = brokenPoints(vpn.replayLog(), throughMsgId);
+        List<String> warnings = BrokenPoints.warnings(vpn.replayLog().restorePointsNeeding(throughMsgId));
         long count = dryRun ? count(vpn.replayLog(), olderThan, before) : trim(vpn.replayLog(), olderThan, before);
         return SempResponses.done(call.semp(), Map.of("trimmedMsgCount", count), count == 0 ? List.of() : warnings);
-    }
-
-    private static List<String> brokenPoints(ReplayLog log, long throughMsgId) {
-        return BrokenPoints.describe(log.restorePointsNeeding(throughMsgId))
-                .map(broken -> List.of(broken + "."))
-                .orElse(List.of());
     }
 
     private static long count(ReplayLog log, Optional<Instant> olderThan, Optional<ReplicationGroupMsgId> before) {

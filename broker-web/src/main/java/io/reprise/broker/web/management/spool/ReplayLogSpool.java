@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The configuration of the replay log. A VPN has at most one. */
-record ReplayLogSpool(ReplayLogCall call, ReplayLogAdministration vpn, Supplier<RestorePoints> points)
+record ReplayLogSpool(ReplayLogCall call, ReplayLogAdministration vpn)
         implements Spool<ReplayLogSettings> {
     @Override
     public Listing list() {
@@ -65,12 +65,7 @@ record ReplayLogSpool(ReplayLogCall call, ReplayLogAdministration vpn, Supplier<
 
     @Override
     public List<String> deletionWarnings() {
-        List<String> covered = points.get().list().stream()
-                .filter(RestorePoint::covered)
-                .map(RestorePoint::name)
-                .toList();
-        return BrokenPoints.describe(covered).map(broken -> broken + ".").stream()
-                .toList();
+        return BrokenPoints.warnings(vpn.replayLog().coveredRestorePoints());
     }
 
     @Override

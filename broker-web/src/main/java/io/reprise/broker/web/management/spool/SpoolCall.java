@@ -38,8 +38,7 @@ public class SpoolCall extends VpnCall {
 
     Spool<?> spool(RoutingSpi routing, Replay replay, BrokerSpi broker) {
         return isLog()
-                ? new ReplayLogSpool(
-                        log, replay.logs(managementCaller()), () -> replay.restorePoints(managementCaller()))
+                ? new ReplayLogSpool(log, replay.logs(managementCaller()))
                 : new EndpointSpool(endpoint, routing.endpoints(managementCaller()), broker);
     }
 
