@@ -94,7 +94,8 @@ class ErasureHolesTest extends ErasureFixture {
                 .isFalse();
         assertThat(broker.replay()
                         .recoveries(ADMINISTRATOR)
-                        .preview(new RecoveryRequest("nightly", EndpointNames.ofQueues("q"), RecoveryOptions.DEFAULT))
+                        .preview(
+                                new RecoveryRequest("nightly", EndpointNames.ofQueues("q"), RecoveryOptions.DROP_SENDS))
                         .endpoints())
                 .containsExactly(new RecoveryPreview.Part(EndpointKind.QUEUE, "q", 1, 0, 1, ""));
     }

@@ -88,10 +88,10 @@ class AckRecordScalingTest {
             broker.drain("q", messages, 100);
             Recoveries recoveries = broker.engine().broker.replay().recoveries(caller);
             long id = recoveries
-                    .begin(new RecoveryRequest("p", EndpointNames.ofQueues("q"), RecoveryOptions.DEFAULT))
+                    .begin(new RecoveryRequest("p", EndpointNames.ofQueues("q"), RecoveryOptions.DROP_SENDS))
                     .id();
 
-            recoveries.redo(id, RecoveryOptions.DEFAULT);
+            recoveries.redo(id, RecoveryOptions.DROP_SENDS);
             ConsumerSession session = broker.engine()
                     .bind(new BindRequest(EndpointKind.QUEUE, "q", "redo"))
                     .openSession();

@@ -206,7 +206,7 @@ class FullLogTest extends ReplayFixture {
         consumeNew(10);
         broker.replay()
                 .recoveries(ADMINISTRATOR)
-                .begin(new RecoveryRequest(SteadyState.POINT, EndpointNames.ofQueues("q"), RecoveryOptions.DEFAULT));
+                .begin(new RecoveryRequest(SteadyState.POINT, EndpointNames.ofQueues("q"), RecoveryOptions.DROP_SENDS));
 
         assertThat(fallingBehindAfter(Duration.ofMinutes(94))).isEmpty();
         assertThat(fallingBehindAfter(Duration.ofMinutes(2)))
@@ -263,14 +263,14 @@ class FullLogTest extends ReplayFixture {
         week.send(4_400);
         Recoveries recoveries = broker.replay().recoveries(ADMINISTRATOR);
         long id = recoveries
-                .begin(new RecoveryRequest(SteadyState.POINT, EndpointNames.ofQueues("q"), RecoveryOptions.DEFAULT))
+                .begin(new RecoveryRequest(SteadyState.POINT, EndpointNames.ofQueues("q"), RecoveryOptions.DROP_SENDS))
                 .id();
         broker.backgroundTasks.runAll();
 
         week.send(500);
         assertThat(week.oldest()).isEqualTo(5_001);
         assertThat(fallingBehind()).singleElement().asString().startsWith("recovery 1");
-        recoveries.redo(id, RecoveryOptions.DEFAULT);
+        recoveries.redo(id, RecoveryOptions.DROP_SENDS);
 
         assertThat(take(broker.consume("q"), 10))
                 .map(String::strip)

@@ -174,7 +174,7 @@ class HoldingsTest {
         broker.vpn()
                 .prepare(BranchId.parse("1:01:01"), WorkUnit.publishing(TestVpn.message("t", "prepared")))
                 .orThrow();
-        RecoveryRequest recovery = new RecoveryRequest("p", EndpointNames.ofQueues("q"), RecoveryOptions.DEFAULT);
+        RecoveryRequest recovery = new RecoveryRequest("p", EndpointNames.ofQueues("q"), RecoveryOptions.DROP_SENDS);
 
         assertThat(broker.broker()
                         .replay()

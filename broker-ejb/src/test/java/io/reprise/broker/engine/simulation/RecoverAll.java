@@ -107,7 +107,8 @@ record RecoverAll(long seed) implements Step {
         ConsumedSteps.points(world)
                 .create(RestorePointRequest.named(APPLICATION).of(endpoints).ofApplications(List.of(APPLICATION)));
         List<String> leftOut = endpoints.queues().stream().skip(1).limit(1).toList();
-        RecoveryRequest request = new RecoveryRequest(APPLICATION, endpoints.without(leftOut), RecoveryOptions.DEFAULT);
+        RecoveryRequest request =
+                new RecoveryRequest(APPLICATION, endpoints.without(leftOut), RecoveryOptions.DROP_SENDS);
         checkDeniedToATeam(world, request);
         long id = recoveries.begin(request).id();
         Violation.check(
@@ -115,7 +116,7 @@ record RecoverAll(long seed) implements Step {
                 "application not stopped",
                 "%s",
                 recoveries.get(id));
-        RecoveryStatus redoing = recoveries.redo(id, RecoveryOptions.DEFAULT);
+        RecoveryStatus redoing = recoveries.redo(id, RecoveryOptions.DROP_SENDS);
         Violation.check(
                 Collections.disjoint(redoing.request().endpoints().queues(), leftOut), "queue left out", "%s", redoing);
         for (TestApplications server : servers) {

@@ -18,14 +18,11 @@ public record RecoveryOptions(
     /** The largest {@link #batchSize}. */
     public static final int MAX_BATCH_SIZE = 1_000;
 
-    /** One transaction at a time, without its sends. */
+    /** One transaction at a time, without its sends. The management API and the command use this by default. */
     public static final RecoveryOptions DROP_SENDS = new RecoveryOptions(true, false, false, 0);
 
     /** One transaction at a time, with its sends. Their receivers get them a second time. */
     public static final RecoveryOptions KEEP_SENDS = new RecoveryOptions(false, false, false, 0);
-
-    /** The same as {@link #DROP_SENDS}. */
-    public static final RecoveryOptions DEFAULT = DROP_SENDS;
 
     /** @throws BrokerException if the batch size is out of range, or is combined with {@code parallel} */
     public RecoveryOptions {

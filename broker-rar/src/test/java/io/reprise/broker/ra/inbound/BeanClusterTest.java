@@ -159,7 +159,7 @@ class BeanClusterTest {
 
         Recoveries recoveries = replay.recoveries(caller);
         long id = recoveries
-                .begin(new RecoveryRequest("p", EndpointNames.ofQueues("orders"), RecoveryOptions.DEFAULT))
+                .begin(new RecoveryRequest("p", EndpointNames.ofQueues("orders"), RecoveryOptions.DROP_SENDS))
                 .id();
         soon().until(() -> recoveries.get(id), status -> status.state() == RecoveryState.STOPPED);
         LockedRow restored = new LockedRow();
@@ -170,7 +170,7 @@ class BeanClusterTest {
                 throw new IllegalStateException("An outage");
             }
         };
-        recoveries.redo(id, RecoveryOptions.DEFAULT);
+        recoveries.redo(id, RecoveryOptions.DROP_SENDS);
 
         soon().until(() -> recoveries.get(id), status -> status.state() == RecoveryState.COMPLETE);
         soon().untilAsserted(() -> assertThat(restored.committed).isEqualTo(row.committed));

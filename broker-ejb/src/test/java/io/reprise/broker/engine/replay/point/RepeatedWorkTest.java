@@ -73,7 +73,7 @@ class RepeatedWorkTest extends RecoveryFixture {
                 .toList();
         RepeatedAcks repeats = new RepeatedAcks(core);
         process("a", "b", "c");
-        long id = recover(RecoveryOptions.DEFAULT);
+        long id = recover(RecoveryOptions.DROP_SENDS);
         redo(3);
         await(id, RecoveryState.COMPLETE);
 
@@ -118,7 +118,7 @@ class RepeatedWorkTest extends RecoveryFixture {
         }
         broker.reopen(VPN);
 
-        RecoveryStatus second = recoveries().redo(stop("newer"), RecoveryOptions.DEFAULT);
+        RecoveryStatus second = recoveries().redo(stop("newer"), RecoveryOptions.DROP_SENDS);
 
         assertThat(second.totalMsgs()).isZero();
         await(second.id(), RecoveryState.COMPLETE);
@@ -138,7 +138,7 @@ class RepeatedWorkTest extends RecoveryFixture {
             consume(1);
         }
 
-        long id = recoveries().redo(stop("after"), RecoveryOptions.DEFAULT).id();
+        long id = recoveries().redo(stop("after"), RecoveryOptions.DROP_SENDS).id();
         retry();
 
         assertThat(redo(1)).containsExactly("a");

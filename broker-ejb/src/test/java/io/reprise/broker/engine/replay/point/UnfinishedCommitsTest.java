@@ -109,11 +109,12 @@ class UnfinishedCommitsTest {
         server.leaveUnfinished("unrelated", "theirs");
 
         long id = recoveries
-                .begin(new RecoveryRequest("p", EndpointNames.ofQueues("q"), RecoveryOptions.DEFAULT))
+                .begin(new RecoveryRequest("p", EndpointNames.ofQueues("q"), RecoveryOptions.DROP_SENDS))
                 .id();
 
         assertThat(recoveries.get(id).reason()).contains("first", "java:/Shop").doesNotContain("unrelated");
-        assertThatThrownBy(() -> recoveries.redo(id, RecoveryOptions.DEFAULT)).hasMessageContaining("stopping");
+        assertThatThrownBy(() -> recoveries.redo(id, RecoveryOptions.DROP_SENDS))
+                .hasMessageContaining("stopping");
         server.commits.clear();
         server.leaveUnfinished("later", "");
         assertThat(recoveries.get(id).state()).isEqualTo(RecoveryState.STOPPED);

@@ -65,7 +65,7 @@ class ApplicationAccessTest extends RecoveryFixture {
                 .doesNotContain("shop");
         long id = team().begin(from("app")).id();
         await(id, RecoveryState.STOPPED);
-        assertThat(team().redo(id, RecoveryOptions.DEFAULT).reason()).contains("hr.war");
+        assertThat(team().redo(id, RecoveryOptions.DROP_SENDS).reason()).contains("hr.war");
         deploy();
 
         assertThat(redo(1)).containsExactly("a");
@@ -103,7 +103,7 @@ class ApplicationAccessTest extends RecoveryFixture {
 
         server().deploy("shop.war", FOREIGN, bean("shop.Staff", "r"));
 
-        assertDenied(() -> team().redo(id, RecoveryOptions.DEFAULT));
+        assertDenied(() -> team().redo(id, RecoveryOptions.DROP_SENDS));
         assertDenied(() -> team().begin(from("app")));
         assertThat(server().asked).doesNotContain("shop.war");
     }
@@ -114,14 +114,14 @@ class ApplicationAccessTest extends RecoveryFixture {
         long id = stop("app");
         assertDenied(() -> team().cancel(id));
         assertDenied(() -> team().begin(from("p")));
-        assertDenied(() -> team().redo(id, RecoveryOptions.DEFAULT));
+        assertDenied(() -> team().redo(id, RecoveryOptions.DROP_SENDS));
 
-        assertThat(recoveries().redo(id, RecoveryOptions.DEFAULT).reason()).contains("shop.war");
+        assertThat(recoveries().redo(id, RecoveryOptions.DROP_SENDS).reason()).contains("shop.war");
 
         assertThat(team().get(id).toString())
                 .contains("Waiting for an application")
                 .doesNotContain("shop");
-        assertThatThrownBy(() -> team().redo(id, RecoveryOptions.DEFAULT)).hasMessageNotContaining("shop");
+        assertThatThrownBy(() -> team().redo(id, RecoveryOptions.DROP_SENDS)).hasMessageNotContaining("shop");
     }
 
     @Test
@@ -148,7 +148,7 @@ class ApplicationAccessTest extends RecoveryFixture {
         assertThat(team().preview(from("p")).toString())
                 .contains("hr.war has not been restarted", "before the restore")
                 .doesNotContain("shop");
-        assertThatThrownBy(() -> team().redo(stop("dump"), RecoveryOptions.DEFAULT))
+        assertThatThrownBy(() -> team().redo(stop("dump"), RecoveryOptions.DROP_SENDS))
                 .hasMessageContaining("another file")
                 .hasMessageNotContaining("shop");
     }

@@ -28,7 +28,7 @@ class DisturbedRecoveryTest extends RecoveryFixture {
 
         importQueue("'egressEnabled':true,'accessType':'non-exclusive','selector':'n = 1'");
         assertThat(receive(session("q"), Duration.ZERO)).isNull();
-        recoveries().redo(id, RecoveryOptions.DEFAULT);
+        recoveries().redo(id, RecoveryOptions.DROP_SENDS);
         assertThat(redo(1)).containsExactly("a");
         importQueue("'egressEnabled':true,'accessType':'non-exclusive','respectMsgPriorityEnabled':true");
 
@@ -40,7 +40,7 @@ class DisturbedRecoveryTest extends RecoveryFixture {
     @ValueSource(booleans = {false, true})
     void saysThatAnImportHasDisabledDelivery(boolean parallel) {
         process("a");
-        long id = recover(parallel ? PARALLEL : RecoveryOptions.DEFAULT);
+        long id = recover(parallel ? PARALLEL : RecoveryOptions.DROP_SENDS);
 
         importQueue("'egressEnabled':false");
 
@@ -88,7 +88,7 @@ class DisturbedRecoveryTest extends RecoveryFixture {
         long id = stop("p");
 
         assertThatThrownBy(() -> points().createForBackup(nightly, dump)).hasMessageContaining("during recovery 1");
-        await(recoveries().redo(id, RecoveryOptions.DEFAULT).id(), RecoveryState.COMPLETE);
+        await(recoveries().redo(id, RecoveryOptions.DROP_SENDS).id(), RecoveryState.COMPLETE);
         broker.reopen(VPN);
 
         assertThatThrownBy(() -> points().createForBackup(nightly, dump)).hasMessageContaining("during recovery 1");
@@ -99,7 +99,7 @@ class DisturbedRecoveryTest extends RecoveryFixture {
     @ValueSource(booleans = {false, true})
     void saysThatABoundConsumerDoesNotAskForTheNextMessage(boolean parallel) {
         process("a");
-        long id = recover(parallel ? PARALLEL : RecoveryOptions.DEFAULT);
+        long id = recover(parallel ? PARALLEL : RecoveryOptions.DROP_SENDS);
         session("q");
 
         soon().untilAsserted(() -> {

@@ -55,7 +55,7 @@ class FreshStartTest extends RecoveryFixture {
         long id = stop("app");
         deployTheShop();
 
-        recoveries().redo(id, parallel ? PARALLEL : RecoveryOptions.DEFAULT);
+        recoveries().redo(id, parallel ? PARALLEL : RecoveryOptions.DROP_SENDS);
         broker.reopen(VPN);
 
         assertThat(recoveries().get(id).reason()).startsWith("Waiting for shop.war to start");
@@ -84,14 +84,14 @@ class FreshStartTest extends RecoveryFixture {
         server().slowToStop = true;
         acknowledge(open);
         broker.reopen(VPN);
-        assertThatThrownBy(() -> recoveries().redo(id, RecoveryOptions.DEFAULT))
+        assertThatThrownBy(() -> recoveries().redo(id, RecoveryOptions.DROP_SENDS))
                 .hasMessageContainingAll("stopping", "Waiting for shop.war to stop");
         server().slowToStop = false;
         await(id, RecoveryState.STOPPED);
 
         assertThat(server().stopped()).containsExactly("shop.war");
         assertThat(server().asked).isEmpty();
-        assertThat(recoveries().redo(id, RecoveryOptions.DEFAULT).risks())
+        assertThat(recoveries().redo(id, RecoveryOptions.DROP_SENDS).risks())
                 .noneMatch(risk -> risk.subject().equals("shop.war"));
         assertThat(server().asked).containsExactly("shop.war");
     }
@@ -145,12 +145,12 @@ class FreshStartTest extends RecoveryFixture {
         server().deploy("shop.war", beans);
         server().deploy("zoo.war", knownToThePlan ? bean("Zebra", "q", "Shop") : bean("Zebra", "q"));
         process("lost");
-        RecoveryRequest request = new RecoveryRequest("p", EndpointNames.ofQueues("r"), RecoveryOptions.DEFAULT);
+        RecoveryRequest request = new RecoveryRequest("p", EndpointNames.ofQueues("r"), RecoveryOptions.DROP_SENDS);
 
         List<RecoveryRisk> planned = recoveries().preview(request).risks();
         long id = recoveries().begin(request).id();
         server().deploy("zoo.war", bean("Zebra", "q", "Shop"));
-        recoveries().redo(id, RecoveryOptions.DEFAULT);
+        recoveries().redo(id, RecoveryOptions.DROP_SENDS);
         await(id, RecoveryState.COMPLETE);
         broker.reopen(VPN);
 
@@ -164,7 +164,7 @@ class FreshStartTest extends RecoveryFixture {
     @Test
     void aRecoveryWithoutWorkWaitsTooAndCanBeCancelled() {
         points().create(pointOf("shop.war"));
-        long id = recoveries().redo(stop("app"), RecoveryOptions.DEFAULT).id();
+        long id = recoveries().redo(stop("app"), RecoveryOptions.DROP_SENDS).id();
         finish(0);
         server().booting = true;
 
@@ -182,7 +182,8 @@ class FreshStartTest extends RecoveryFixture {
 
         assertThatThrownBy(() -> points().create(pointOf("shop.war").replacing()))
                 .hasMessageContainingAll("are unknown", "repeat this", "server-hook-failed");
-        assertThatThrownBy(() -> recoveries().redo(id, RecoveryOptions.DEFAULT)).hasMessageContaining("are unknown");
+        assertThatThrownBy(() -> recoveries().redo(id, RecoveryOptions.DROP_SENDS))
+                .hasMessageContaining("are unknown");
         assertThat(recoveries().begin(from("app")).state()).isEqualTo(RecoveryState.STOPPING);
     }
 
@@ -191,7 +192,7 @@ class FreshStartTest extends RecoveryFixture {
         assertThat(recoveries().preview(from("p")).risks())
                 .extracting(RecoveryRisk::subject)
                 .containsExactly("shop.war");
-        assertThat(await(recover(RecoveryOptions.DEFAULT), RecoveryState.COMPLETE)
+        assertThat(await(recover(RecoveryOptions.DROP_SENDS), RecoveryState.COMPLETE)
                         .risks())
                 .extracting(RecoveryRisk::subject)
                 .containsExactly("shop.war");
@@ -200,7 +201,7 @@ class FreshStartTest extends RecoveryFixture {
         deployTheShop();
 
         assertThat(recoveries().preview(from("p")).risks()).isEmpty();
-        recoveries().redo(id, RecoveryOptions.DEFAULT);
+        recoveries().redo(id, RecoveryOptions.DROP_SENDS);
         assertThat(await(id, RecoveryState.COMPLETE).risks()).isEmpty();
         assertThat(server().asked).isEmpty();
     }
@@ -210,7 +211,7 @@ class FreshStartTest extends RecoveryFixture {
         server().deploy("office.war", bean("Same", "r", "Shop"), bean("Other", "r", "Office"), bean("Idle", "r"));
 
         assertThat(recoveries()
-                        .preview(new RecoveryRequest("p", EndpointNames.ofQueues("q"), RecoveryOptions.DEFAULT))
+                        .preview(new RecoveryRequest("p", EndpointNames.ofQueues("q"), RecoveryOptions.DROP_SENDS))
                         .risks())
                 .filteredOn(risk -> risk.kind() == RecoveryRisk.Kind.UNRECOVERED_BEAN)
                 .extracting(RecoveryRisk::subject)
@@ -224,7 +225,7 @@ class FreshStartTest extends RecoveryFixture {
         process("lost");
 
         assertThat(recoveries()
-                        .preview(new RecoveryRequest("p", EndpointNames.ofQueues("r"), RecoveryOptions.DEFAULT))
+                        .preview(new RecoveryRequest("p", EndpointNames.ofQueues("r"), RecoveryOptions.DROP_SENDS))
                         .risks())
                 .extracting(RecoveryRisk::subject)
                 .contains("Invoices of billing.war");
@@ -236,7 +237,7 @@ class FreshStartTest extends RecoveryFixture {
         long id = stop("app");
         server().deploy("shop-2.war", bean("Orders", "q"));
 
-        assertThat(recoveries().redo(id, RecoveryOptions.DEFAULT).reason()).contains("shop-2.war");
+        assertThat(recoveries().redo(id, RecoveryOptions.DROP_SENDS).reason()).contains("shop-2.war");
         assertThat(server().asked).contains("shop-2.war");
     }
 
@@ -247,7 +248,7 @@ class FreshStartTest extends RecoveryFixture {
         points().create(pointOf("shop.war"));
 
         RestorePointPreview point = points().preview(List.of("shop"), other);
-        RecoveryPreview plan = recoveries().preview(new RecoveryRequest("app", other, RecoveryOptions.DEFAULT));
+        RecoveryPreview plan = recoveries().preview(new RecoveryRequest("app", other, RecoveryOptions.DROP_SENDS));
 
         assertThat(point.endpoints()).isEqualTo(BOTH);
         assertThat(point.warnings()).singleElement().asString().contains("News of shop.war");
@@ -267,7 +268,7 @@ class FreshStartTest extends RecoveryFixture {
         points().create(pointOf("shop.war"));
 
         RecoveryPreview plan =
-                recoveries().preview(new RecoveryRequest("app", EndpointNames.ALL, RecoveryOptions.DEFAULT));
+                recoveries().preview(new RecoveryRequest("app", EndpointNames.ALL, RecoveryOptions.DROP_SENDS));
 
         assertThat(points().preview(List.of("shop"), EndpointNames.ALL).warnings())
                 .isEmpty();
@@ -298,14 +299,14 @@ class FreshStartTest extends RecoveryFixture {
         broker.store(VPN).loadedBackupIds.putAll(Map.of("a", "tuesday", "b", "monday"));
         long id = stop("dump");
 
-        assertThatThrownBy(() -> recoveries().redo(id, RecoveryOptions.DEFAULT))
+        assertThatThrownBy(() -> recoveries().redo(id, RecoveryOptions.DROP_SENDS))
                 .hasMessageContaining("'b' was last loaded from the file of monday");
         broker.store(VPN).loadedBackupIds.remove("b");
-        assertThat(recoveries().redo(id, RecoveryOptions.DEFAULT).risks())
+        assertThat(recoveries().redo(id, RecoveryOptions.DROP_SENDS).risks())
                 .extracting(RecoveryRisk::subject)
                 .contains("b")
                 .doesNotContain("a");
-        assertThat(recoveries().redo(stop("dump"), RecoveryOptions.DEFAULT).risks())
+        assertThat(recoveries().redo(stop("dump"), RecoveryOptions.DROP_SENDS).risks())
                 .extracting(RecoveryRisk::subject)
                 .contains("a");
     }

@@ -38,7 +38,7 @@ class LiveRecoveryTest extends RecoveryFixture {
                             .replayLog()
                             .trimOlderThan(clock.instant().plusSeconds(1)))
                     .hasMessageContaining("recovery 1");
-            recoveries().redo(id, RecoveryOptions.DEFAULT);
+            recoveries().redo(id, RecoveryOptions.DROP_SENDS);
             assertThat(consume(2)).containsExactly("a", "b");
             await(id, RecoveryState.COMPLETE);
         });
@@ -52,7 +52,7 @@ class LiveRecoveryTest extends RecoveryFixture {
 
         sender.during(() -> {
             forward(20);
-            long id = recover(RecoveryOptions.DEFAULT);
+            long id = recover(RecoveryOptions.DROP_SENDS);
             forward(20);
             await(id, RecoveryState.COMPLETE);
         });
@@ -66,7 +66,7 @@ class LiveRecoveryTest extends RecoveryFixture {
 
         sender.during(() -> {
             take("r", 2).forEach(this::acknowledge);
-            long id = recover(RecoveryOptions.DEFAULT);
+            long id = recover(RecoveryOptions.DROP_SENDS);
 
             take("r", 1).forEach(this::acknowledge);
             take("r", 1).forEach(this::acknowledge);
@@ -90,7 +90,7 @@ class LiveRecoveryTest extends RecoveryFixture {
             } else {
                 letters.forEach(this::acknowledge);
             }
-            long id = recover(RecoveryOptions.DEFAULT);
+            long id = recover(RecoveryOptions.DROP_SENDS);
             take("r", 1).forEach(this::acknowledge);
 
             RecoveryStatus end = awaitEnd(id);
@@ -107,7 +107,7 @@ class LiveRecoveryTest extends RecoveryFixture {
 
         sender.during(() -> {
             take("r", 1).forEach(this::acknowledge);
-            long id = recover(RecoveryOptions.DEFAULT);
+            long id = recover(RecoveryOptions.DROP_SENDS);
             take("r", 1).forEach(this::acknowledge);
 
             assertThat(awaitEnd(id))

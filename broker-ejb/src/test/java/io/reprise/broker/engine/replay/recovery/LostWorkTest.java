@@ -277,14 +277,14 @@ class LostWorkTest extends RecoveryFixture {
     private void loseTheWork(Ending ending) {
         switch (ending) {
             case CANCELLED_BEFORE_THE_REDO -> recoveries().cancel(stop("p"));
-            case CANCELLED_DURING_THE_REDO -> recoveries().cancel(recover(RecoveryOptions.DEFAULT));
+            case CANCELLED_DURING_THE_REDO -> recoveries().cancel(recover(RecoveryOptions.DROP_SENDS));
             case FAILED -> {
-                long id = recover(RecoveryOptions.DEFAULT);
+                long id = recover(RecoveryOptions.DROP_SENDS);
                 failTheReplay();
                 recoveries().cancel(await(id, RecoveryState.FAILED).id());
             }
             case SKIPPED -> {
-                long id = recover(RecoveryOptions.DEFAULT);
+                long id = recover(RecoveryOptions.DROP_SENDS);
                 recoveries().skip(id, soon().until(() -> recoveries().get(id).blockingMsgId(), msgId -> msgId > 0));
                 await(id, RecoveryState.INCOMPLETE);
             }
@@ -294,7 +294,7 @@ class LostWorkTest extends RecoveryFixture {
     }
 
     private void recoverFully(String point, int messages) {
-        long id = recoveries().redo(stop(point), RecoveryOptions.DEFAULT).id();
+        long id = recoveries().redo(stop(point), RecoveryOptions.DROP_SENDS).id();
         redo(messages);
         await(id, RecoveryState.COMPLETE);
     }

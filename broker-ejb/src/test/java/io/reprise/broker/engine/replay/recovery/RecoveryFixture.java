@@ -59,7 +59,7 @@ public abstract class RecoveryFixture extends RestorePointFixture {
     }
 
     protected static RecoveryRequest from(String point) {
-        return new RecoveryRequest(point, BOTH, RecoveryOptions.DEFAULT);
+        return new RecoveryRequest(point, BOTH, RecoveryOptions.DROP_SENDS);
     }
 
     /** Returns the position of a dump that begins now. */

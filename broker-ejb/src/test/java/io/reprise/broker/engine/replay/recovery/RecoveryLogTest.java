@@ -37,7 +37,7 @@ class RecoveryLogTest extends RecoveryFixture {
         change("maxMsgAge", 86_400);
 
         await(id, RecoveryState.STOPPED);
-        recoveries().redo(id, RecoveryOptions.DEFAULT);
+        recoveries().redo(id, RecoveryOptions.DROP_SENDS);
         assertRefused(() -> broker.administration().deleteReplayLog(ReplayLogs.NAME, -1));
         assertThat(redo(2)).hasSize(2);
         await(id, RecoveryState.COMPLETE);

@@ -60,9 +60,9 @@ class RecoveryOrderTest extends RecoveryFixture {
         publish("q", "waiting");
         List<String> expected = work.stream().map(TestVpn::text).toList();
 
-        recover(RecoveryOptions.DEFAULT);
+        recover(RecoveryOptions.DROP_SENDS);
         assertThat(redo(50)).isEqualTo(expected.subList(0, 50));
-        long id = recover(RecoveryOptions.DEFAULT);
+        long id = recover(RecoveryOptions.DROP_SENDS);
         List<String> redone = redo(700);
         broker.reopen(VPN);
         redone.addAll(redo(1_700));
@@ -85,7 +85,7 @@ class RecoveryOrderTest extends RecoveryFixture {
             completeSlot(first);
         }
 
-        recover(RecoveryOptions.DEFAULT);
+        recover(RecoveryOptions.DROP_SENDS);
 
         assertThat(redo(2)).containsExactly("first", "second");
     }
@@ -109,7 +109,7 @@ class RecoveryOrderTest extends RecoveryFixture {
         List<Delivery> work = Stream.of(4, 1, 5, 0, 3, 2).map(open::get).toList();
         work.forEach(this::acknowledge);
 
-        recover(RecoveryOptions.DEFAULT);
+        recover(RecoveryOptions.DROP_SENDS);
 
         assertThat(rule.equals("selectors") ? redo(6, List.of(session("q", "n < 3"), session("q", "n >= 3"))) : redo(6))
                 .isEqualTo(work.stream().map(TestVpn::text).toList());
@@ -122,7 +122,7 @@ class RecoveryOrderTest extends RecoveryFixture {
         List<Delivery> open = take("q", 3);
         commit(List.of(open.get(1), open.get(0), take("r", 1).get(0)));
         acknowledge(open.get(2));
-        long id = recover(RecoveryOptions.DEFAULT);
+        long id = recover(RecoveryOptions.DROP_SENDS);
         ConsumerSession q = session("q");
         ConsumerSession r = session("r");
 
@@ -143,7 +143,7 @@ class RecoveryOrderTest extends RecoveryFixture {
     void aConsumerThatCommitsPastItsFailedMessageFailsTheRecovery() {
         publish("q", "a", "b");
         commit(take("q", 2));
-        long id = recover(RecoveryOptions.DEFAULT);
+        long id = recover(RecoveryOptions.DROP_SENDS);
         List<Delivery> again = take("q", 2);
 
         broker.vpn().fail(again.get(0)).await();
@@ -155,7 +155,7 @@ class RecoveryOrderTest extends RecoveryFixture {
     @Test
     void waitsAtAFailingMessageBeyondItsLimitUntilItIsSkipped() {
         process("poison", "next");
-        long id = recover(RecoveryOptions.DEFAULT);
+        long id = recover(RecoveryOptions.DROP_SENDS);
         ConsumerSession session = session("q");
         for (int attempt = 0; attempt < 5; attempt++) {
             Delivery delivery = TestVpn.next(session);
@@ -179,7 +179,7 @@ class RecoveryOrderTest extends RecoveryFixture {
         process("a long text", "another one");
         Map.<String, Object>of("respectTtlEnabled", true, "maxTtl", 1L, "maxMsgAge", 1L, "maxMsgSize", 1L)
                 .forEach(this::set);
-        long id = recover(RecoveryOptions.DEFAULT);
+        long id = recover(RecoveryOptions.DROP_SENDS);
         assertThat(redo(1)).containsExactly("a long text");
 
         broker.advance(Duration.ofSeconds(30));
@@ -198,7 +198,7 @@ class RecoveryOrderTest extends RecoveryFixture {
         acknowledge(replaced);
         consume(1);
         publish("q", "outdated");
-        long id = recover(RecoveryOptions.DEFAULT);
+        long id = recover(RecoveryOptions.DROP_SENDS);
         publish("q", "newest");
 
         assertThat(redo(3)).containsExactly("1", "2", "3");
@@ -214,7 +214,7 @@ class RecoveryOrderTest extends RecoveryFixture {
         Delivery first = take("r", 1).get(0);
         acknowledge(first);
 
-        recover(RecoveryOptions.DEFAULT);
+        recover(RecoveryOptions.DROP_SENDS);
 
         assertThat(take("r", 1).get(0).deadLetter()).isPresent().isEqualTo(first.deadLetter());
     }
@@ -224,7 +224,7 @@ class RecoveryOrderTest extends RecoveryFixture {
     void onlyTheSendsOfRedoneTransactionsAreDroppedUnlessTheyAreKept(boolean drops) {
         process("redone");
         publish("q", "new");
-        recover(drops ? RecoveryOptions.DEFAULT : RecoveryOptions.KEEP_SENDS);
+        recover(drops ? RecoveryOptions.DROP_SENDS : RecoveryOptions.KEEP_SENDS);
         ConsumerSession session = session("q");
 
         for (int n = 0; n < 2; n++) {
@@ -244,7 +244,7 @@ class RecoveryOrderTest extends RecoveryFixture {
         Message reply = TestVpn.message("#P2P/QUE/#TEMP/gone", "reply");
         process("request");
         assertThatThrownBy(() -> vpn.requireSend(reply, 0)).hasMessageContaining("does not exist");
-        long id = recover(drops ? RecoveryOptions.DEFAULT : RecoveryOptions.KEEP_SENDS);
+        long id = recover(drops ? RecoveryOptions.DROP_SENDS : RecoveryOptions.KEEP_SENDS);
 
         Delivery request = TestVpn.next(session("q"));
         for (long other : List.of(0L, request.msgId() + 1)) {

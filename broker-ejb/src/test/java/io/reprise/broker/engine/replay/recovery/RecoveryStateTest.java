@@ -106,7 +106,7 @@ class RecoveryStateTest extends RecoveryFixture {
             broker.administration().messages(EndpointKind.QUEUE, "dead").retry("");
         }
 
-        long second = recover(RecoveryOptions.DEFAULT);
+        long second = recover(RecoveryOptions.DROP_SENDS);
 
         assertThat(redo(3)).containsExactly("a", "b", "c");
         await(second, RecoveryState.COMPLETE);
@@ -164,7 +164,7 @@ class RecoveryStateTest extends RecoveryFixture {
         consume(2);
         assertThat(points().get("p").covered()).isFalse();
 
-        long id = recover(RecoveryOptions.DEFAULT);
+        long id = recover(RecoveryOptions.DROP_SENDS);
         redo(1);
 
         RecoveryStatus ended = soon().until(
@@ -179,7 +179,7 @@ class RecoveryStateTest extends RecoveryFixture {
     void saysThatItWaitsForTheEndOfAnEarlierBackupsPause(boolean parallel) {
         process("a");
         String pause = points().pause(BOTH, Duration.ofHours(1)).id();
-        long id = recover(parallel ? PARALLEL : RecoveryOptions.DEFAULT);
+        long id = recover(parallel ? PARALLEL : RecoveryOptions.DROP_SENDS);
         session("q");
         soon().until(() -> !backlog("q").isEmpty());
 
@@ -192,7 +192,7 @@ class RecoveryStateTest extends RecoveryFixture {
     @Test
     void itsReplaysCannotBeCancelledOnTheirOwn() {
         process("a");
-        long id = recover(RecoveryOptions.DEFAULT);
+        long id = recover(RecoveryOptions.DROP_SENDS);
 
         assertThatThrownBy(() -> replays().cancel(MANAGEMENT, EndpointKind.QUEUE, "q"))
                 .hasMessageContaining("reprise recovery cancel");
@@ -204,7 +204,7 @@ class RecoveryStateTest extends RecoveryFixture {
     @Test
     void aMessageThatOnlyLacksAConsumerIsNotReportedAsFailed() {
         process("a");
-        long id = recover(RecoveryOptions.DEFAULT);
+        long id = recover(RecoveryOptions.DROP_SENDS);
         soon().until(() -> recoveries().get(id).blockingMsgId() > 0);
         assertThat(recoveries().get(id).blockingMsgFailed()).isFalse();
 
@@ -229,14 +229,14 @@ class RecoveryStateTest extends RecoveryFixture {
         process("a");
         publish("r", "b", "waiting");
         acknowledge(take("r", 1).get(0));
-        long id = recover(RecoveryOptions.DEFAULT);
+        long id = recover(RecoveryOptions.DROP_SENDS);
 
         failTheReplay();
 
         assertThat(receive(session("r"), Duration.ZERO)).isNull();
         assertThat(await(id, RecoveryState.FAILED).reason()).contains("queue 'q'");
         soon().until(() -> broker.ownerAlarms().isActive(AlarmCode.RECOVERY_FAILED, VPN, ""));
-        recover(RecoveryOptions.DEFAULT);
+        recover(RecoveryOptions.DROP_SENDS);
         soon().until(() -> !broker.ownerAlarms().isActive(AlarmCode.RECOVERY_FAILED, VPN, ""));
         assertThat(redo(3)).containsExactly("a", "b", "waiting");
     }
@@ -246,11 +246,11 @@ class RecoveryStateTest extends RecoveryFixture {
         process("a");
         create("later");
         process("b");
-        recover(RecoveryOptions.DEFAULT);
+        recover(RecoveryOptions.DROP_SENDS);
         redo(2);
         process("c");
 
-        long id = recoveries().redo(stop("later"), RecoveryOptions.DEFAULT).id();
+        long id = recoveries().redo(stop("later"), RecoveryOptions.DROP_SENDS).id();
 
         assertThat(redo(2)).containsExactly("b", "c");
         await(id, RecoveryState.COMPLETE);
@@ -259,11 +259,11 @@ class RecoveryStateTest extends RecoveryFixture {
     @Test
     void aPointAfterACancelledRecoveryNeedsNothingOfTheNext() {
         process("a", "b");
-        long cancelled = recover(RecoveryOptions.DEFAULT);
+        long cancelled = recover(RecoveryOptions.DROP_SENDS);
         redo(1);
         recoveries().cancel(cancelled);
         create("later");
-        recover(RecoveryOptions.DEFAULT);
+        recover(RecoveryOptions.DROP_SENDS);
         redo(2);
 
         assertThat(recoveries().preview(from("later")).endpoints()).allMatch(part -> part.redoMsgs() == 0);
@@ -292,7 +292,7 @@ class RecoveryStateTest extends RecoveryFixture {
         upgradeFrom(2);
         broker.vpn().commitPrepared(branch).orThrow();
         acknowledge(take("q", 1).get(0));
-        recover(RecoveryOptions.DEFAULT);
+        recover(RecoveryOptions.DROP_SENDS);
 
         assertThat(redo(4)).containsExactly("1", "2", "3", "4");
     }
@@ -326,9 +326,10 @@ class RecoveryStateTest extends RecoveryFixture {
         process("to both");
         acknowledge(TestVpn.next(subscriber));
         long id = recoveries()
-                .begin(new RecoveryRequest("p", new EndpointNames(List.of("q"), List.of("q")), RecoveryOptions.DEFAULT))
+                .begin(new RecoveryRequest(
+                        "p", new EndpointNames(List.of("q"), List.of("q")), RecoveryOptions.DROP_SENDS))
                 .id();
-        recoveries().redo(id, RecoveryOptions.DEFAULT);
+        recoveries().redo(id, RecoveryOptions.DROP_SENDS);
 
         Delivery first = take("q", 1).get(0);
         assertThat(receive(subscriber, Duration.ZERO)).isNull();
@@ -344,7 +345,7 @@ class RecoveryStateTest extends RecoveryFixture {
         process("a", "b");
         boolean parallel = kind.startsWith("parallel");
         if (kind.equals("recovery")) {
-            recover(RecoveryOptions.DEFAULT);
+            recover(RecoveryOptions.DROP_SENDS);
         } else {
             replays()
                     .start(
@@ -372,7 +373,7 @@ class RecoveryStateTest extends RecoveryFixture {
     void aSerialRecoveryWaitsForTheUnfinishedCommitOfABeanThatHasStopped() {
         FakeTransactionLog log = new FakeTransactionLog("1").attachTo(broker.broker());
         process("a", "b");
-        long id = recover(RecoveryOptions.DEFAULT);
+        long id = recover(RecoveryOptions.DROP_SENDS);
         try (ConsumerSession first = beanSession()) {
             BranchId branch = new BranchId(1, new byte[] {1}, new byte[] {1});
             Delivery delivery = Objects.requireNonNull(first.take(TestVpn.SOON));

@@ -48,7 +48,7 @@ class RequestAndReplyTest extends RecoveryFixture {
     }
 
     private static RecoveryRequest request(EndpointNames names) {
-        return new RecoveryRequest("app", names, RecoveryOptions.DEFAULT);
+        return new RecoveryRequest("app", names, RecoveryOptions.DROP_SENDS);
     }
 
     private void sendRequest(String text, TopicName replyTo) {
@@ -128,7 +128,7 @@ class RequestAndReplyTest extends RecoveryFixture {
     @ValueSource(booleans = {false, true})
     void aRecoveryThatHoldsBackItsOwnRequestSaysHowToGoOn(boolean parallel) {
         work("a", TEMPORARY);
-        long id = redo(begin(BOTH), parallel ? PARALLEL : RecoveryOptions.DEFAULT);
+        long id = redo(begin(BOTH), parallel ? PARALLEL : RecoveryOptions.DROP_SENDS);
         getStuck();
         assertThat(recoveries().get(id).reason()).isEmpty();
 
@@ -141,7 +141,7 @@ class RequestAndReplyTest extends RecoveryFixture {
     @Test
     void theResultNamesRequestsForWhichAConsumerHasStoppedWaiting() {
         work("a", TEMPORARY);
-        long id = redo(begin(BOTH), RecoveryOptions.DEFAULT);
+        long id = redo(begin(BOTH), RecoveryOptions.DROP_SENDS);
 
         acknowledge(getStuck());
 
@@ -157,7 +157,7 @@ class RequestAndReplyTest extends RecoveryFixture {
         long id = begin(WITHOUT_R);
         broker.reopen(VPN);
 
-        redo(id, RecoveryOptions.DEFAULT);
+        redo(id, RecoveryOptions.DROP_SENDS);
 
         assertRedoneWithANewRequest(id);
     }
@@ -182,13 +182,13 @@ class RequestAndReplyTest extends RecoveryFixture {
         long id = begin(WITHOUT_R);
 
         assertThat(recoveries().get(first).state()).isEqualTo(RecoveryState.CANCELLED);
-        assertRedoneWithANewRequest(redo(id, RecoveryOptions.DEFAULT));
+        assertRedoneWithANewRequest(redo(id, RecoveryOptions.DROP_SENDS));
     }
 
     @Test
     void aRecoveryWithoutTheQueueReplacesAStuckOneAndLetsItsRequestBeAnswered() {
         work("a", TEMPORARY);
-        redo(begin(BOTH), RecoveryOptions.DEFAULT);
+        redo(begin(BOTH), RecoveryOptions.DROP_SENDS);
         Delivery waiting = getStuck();
 
         long id = recoveries().begin(request(WITHOUT_R)).id();
@@ -197,7 +197,7 @@ class RequestAndReplyTest extends RecoveryFixture {
         flows.forEach(ConsumerFlow::close);
         await(id, RecoveryState.STOPPED);
 
-        assertRedoneWithANewRequest(redo(id, RecoveryOptions.DEFAULT));
+        assertRedoneWithANewRequest(redo(id, RecoveryOptions.DROP_SENDS));
     }
 
     @Test

@@ -54,7 +54,7 @@ class StoredRecoveryTest {
 
         StoredRecovery batched = new StoredRecovery(
                 7,
-                new RecoveryRequest("p", EndpointNames.ALL, RecoveryOptions.DEFAULT.inBatchesOf(1_000)),
+                new RecoveryRequest("p", EndpointNames.ALL, RecoveryOptions.DROP_SENDS.inBatchesOf(1_000)),
                 1_000,
                 recovery.commits(),
                 Map.of(),

@@ -439,7 +439,7 @@ class RunAheadTest {
         stallAtBound(bean);
         finish();
         Recoveries recoveries = engine.broker().replay().recoveries(CALLER);
-        RecoveryOptions options = RecoveryOptions.DEFAULT;
+        RecoveryOptions options = RecoveryOptions.DROP_SENDS;
         long id = recoveries
                 .begin(new RecoveryRequest("p", EndpointNames.ofQueues("q"), options))
                 .id();

@@ -188,7 +188,7 @@ public final class RecoveryResource extends EngineResource {
         RecoveryRequest request = new RecoveryRequest(
                 fields.text(POINT, allowed).orElse(""),
                 EndpointNameFields.readWithExceptions(fields),
-                options(fields).apply(RecoveryOptions.DEFAULT));
+                options(fields).apply(RecoveryOptions.DROP_SENDS));
         fields.problems().throwIfAny();
         return request;
     }

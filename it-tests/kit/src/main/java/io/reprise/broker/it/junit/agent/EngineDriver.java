@@ -271,7 +271,7 @@ public final class EngineDriver implements BrokerDriver {
         }
         // A bean's database can commit just after the broker, and a pause waits for that.
         resumeDelivery(pauseDelivery(timeout));
-        RecoveryRequest request = new RecoveryRequest(point, names, RecoveryOptions.DEFAULT);
+        RecoveryRequest request = new RecoveryRequest(point, names, RecoveryOptions.DROP_SENDS);
         if (broker.replay().recoveries(KIT).preview(request).endpoints().stream()
                 .allMatch(part -> part.redoMsgs() + part.missingMsgs() == 0)) {
             throw new IllegalStateException(
@@ -282,7 +282,7 @@ public final class EngineDriver implements BrokerDriver {
 
     @Override
     public List<String> describeRequests(String point) {
-        RecoveryRequest request = new RecoveryRequest(point, EndpointNames.ALL, RecoveryOptions.DEFAULT);
+        RecoveryRequest request = new RecoveryRequest(point, EndpointNames.ALL, RecoveryOptions.DROP_SENDS);
         return broker.replay().recoveries(KIT).preview(request).risks().stream()
                 .map(RecoveryRisk::text)
                 .filter(EngineDriver::namesRequests)
@@ -303,7 +303,7 @@ public final class EngineDriver implements BrokerDriver {
         EndpointNames names = new EndpointNames(queues, List.of()).without(withoutQueues);
         long id = broker.replay()
                 .recoveries(KIT)
-                .begin(new RecoveryRequest(point, names, RecoveryOptions.DEFAULT))
+                .begin(new RecoveryRequest(point, names, RecoveryOptions.DROP_SENDS))
                 .id();
         awaitRecovery(id, RecoveryState.STOPPING, RecoveryState.STOPPED, timeout);
         return id;
