@@ -31,13 +31,14 @@ public record ReplayStartCheck(String description, ReplayLogView log) {
 
     /** Throws {@code REPLAY_START_TIME_NOT_AVAILABLE} for a time in the future, or before the log's creation unless a gap is allowed. */
     public void requireTime(Instant time, Instant now, boolean allowsGap) {
-        if ((!allowsGap && time.toEpochMilli() < log.createdMillis()) || time.toEpochMilli() > now.toEpochMilli()) {
+        boolean isEarly = !allowsGap && time.toEpochMilli() < log.createdMillis();
+        if (isEarly || time.toEpochMilli() > now.toEpochMilli()) {
             throw BrokerException.refused(
                     ErrorCode.REPLAY_START_TIME_NOT_AVAILABLE,
                     description + " from a time",
                     time,
                     "from " + Instant.ofEpochMilli(log.createdMillis()) + ", when " + logLabel()
-                            + " was created, to now; an earlier time needs acceptGap=true (--accept-gap)");
+                            + " was created, to now" + (isEarly ? ", or " + GapRefusal.WAY_ON : ""));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.reprise.broker.cli.replay;
 
+import io.reprise.broker.cli.terminal.CommandFailure;
+import io.reprise.broker.model.spi.GapRefusal;
 import io.reprise.broker.cli.argument.LogPosition;
 import io.reprise.broker.cli.connection.BrokerHttp;
 import io.reprise.broker.cli.connection.Session;
@@ -99,10 +101,16 @@ public final class LogExportCommand implements Runnable {
 
     private void export(Consumer<String> out) {
         String log = LogCommands.path(LogCommands.require(session));
-        session.http().download(session.semp().path("monitor", log + "/export" + query()), line -> {
-            out.accept(line);
-            exported += MessageLineWriter.isBodyPart(line) ? 0 : 1;
-        });
+        try {
+            session.http().download(session.semp().path("monitor", log + "/export" + query()), line -> {
+                out.accept(line);
+                exported += MessageLineWriter.isBodyPart(line) ? 0 : 1;
+            });
+        } catch (CommandFailure failure) {
+            throw String.valueOf(failure.getMessage()).contains(GapRefusal.WAY_ON)
+                    ? failure.followedBy("Add --accept-gap to export the rest.")
+                    : failure;
+        }
         if (from == null || acceptGap) {
             LogCommands.noteTrim(session, LogCommands.require(session));
         }

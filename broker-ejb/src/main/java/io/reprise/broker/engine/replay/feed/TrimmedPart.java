@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.replay.feed;
 
+import io.reprise.broker.model.spi.GapRefusal;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
 import io.reprise.broker.engine.state.ReplayLogSummary;
@@ -63,7 +64,7 @@ public record TrimmedPart(long throughMsgId, long beforeMillis, long createdMill
                         : ErrorCode.REPLAY_START_MESSAGE_UNAVAILABLE,
                 description + ": messages after its start have been trimmed, and the replay log reaches back only to "
                         + Instant.ofEpochMilli(reachMillis())
-                        + "; allowed: a later start, or acceptGap=true (--accept-gap) to go on without them");
+                        + "; allowed: a later start, or " + GapRefusal.WAY_ON);
     }
 
     /** Adds to a range what it lacks of the requested one. */

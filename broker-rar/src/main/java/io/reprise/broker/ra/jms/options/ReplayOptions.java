@@ -11,6 +11,7 @@ import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayRequest;
 import io.reprise.broker.model.replay.ReplayStart;
 import io.reprise.broker.model.spi.BrokerSpi;
+import io.reprise.broker.model.spi.GapRefusal;
 import io.reprise.broker.model.spi.ReplayStartCheck;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.vpn.Caller;
@@ -110,7 +111,7 @@ public record ReplayOptions(String text, ReplayLocation from, String id, boolean
     }
 
     private BrokerException withOptions(BrokerException refusal) {
-        String cause = String.valueOf(refusal.getMessage()).replace("acceptGap=", ACCEPT_GAP + "=");
+        String cause = String.valueOf(GapRefusal.naming(ACCEPT_GAP, refusal).getMessage());
         return new BrokerException(refusal.code(), this + ": " + cause, refusal);
     }
 

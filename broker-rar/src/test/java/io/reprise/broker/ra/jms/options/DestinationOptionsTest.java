@@ -107,7 +107,8 @@ public class DestinationOptionsTest extends ClientFixture {
         String address = "orders?replayFrom=2020-01-01T00:00:00Z&replayId=x";
 
         assertThatThrownBy(() -> session.createConsumer(session.createQueue(address)))
-                .hasMessageContainingAll("reaches back only to", "replayAcceptGap=true");
+                .hasMessageContainingAll("reaches back only to", "replayAcceptGap=true")
+                .hasMessageNotContainingAny("--accept-gap", " acceptGap");
         assertThatThrownBy(() -> session.createConsumer(session.createQueue(address + "&replayAcceptGap=yes")))
                 .hasMessageContaining("true or false");
         session.createConsumer(session.createQueue(address + "&replayAcceptGap=true"));

@@ -1,5 +1,6 @@
 package io.reprise.broker.web.management.replay;
 
+import io.reprise.broker.model.spi.GapRefusal;
 import static io.reprise.broker.web.management.replay.LogParameters.TOPIC;
 
 import io.reprise.broker.model.error.BrokerException;
@@ -64,7 +65,7 @@ record LogExport(ReplayLog log, ReplayStart start, LogSelection selection) {
                 log,
                 start,
                 new LogSelection(
-                        log.beforeStart(start),
+                        GapRefusal.naming(ACCEPT_GAP, () -> log.beforeStart(start)),
                         Math.min(
                                 newest,
                                 through.or(() -> to.map(time -> log.beforeTime(time.plusMillis(1))))

@@ -5,6 +5,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.ReplayLogView;
 import io.reprise.broker.model.message.ReplicationGroupMsgId;
+import io.reprise.broker.model.spi.GapRefusal;
 import io.reprise.broker.model.vpn.Caller;
 import io.reprise.broker.web.broker.EngineResource;
 import io.reprise.broker.web.management.endpoint.EndpointCall;
@@ -58,7 +59,8 @@ public final class ReplayActions extends EngineResource {
         routing.connect(caller).requirePermission(call.kind(), call.name(), Permission.CONSUME);
         StartReplayBody aligned =
                 requireLog(call, body.logName()).map(body::alignedWith).orElse(body);
-        return SempResponses.done(call.semp(), run(call, caller, aligned));
+        return SempResponses.done(
+                call.semp(), GapRefusal.naming(StartReplayBody.ACCEPT_GAP, () -> run(call, caller, aligned)));
     }
 
     private Map<String, Object> run(EndpointCall call, Caller caller, StartReplayBody body) {

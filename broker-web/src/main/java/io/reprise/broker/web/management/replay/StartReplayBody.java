@@ -30,7 +30,7 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
     private static final String DISCARD_CHECK = "discardCheck";
     private static final String CONSUMED_AFTER = "consumedAfter";
     private static final String CONSUMED_BEFORE = "consumedBefore";
-    private static final String ACCEPT_GAP = "acceptGap";
+    static final String ACCEPT_GAP = "acceptGap";
     private static final String PARALLEL = "parallel";
     private static final String RESTORE_POINT = "restorePoint";
     private static final Set<String> FIELDS = Set.of(
