@@ -63,7 +63,8 @@ export function StartReplay({ log, target }) {
       selector: selector.trim() || undefined,
       keepBacklog: byConsumption || KEEP_BACKLOG[backlog],
     };
-    return preview(target ?? { collection, name }, request);
+    const isEarly = !byConsumption && !query.after && fromTime !== from;
+    return preview(target ?? { collection, name }, request, isEarly ? log.createdTime : undefined);
   }
   return h(
     Card,
@@ -178,8 +179,9 @@ function EndpointPicker() {
  * Shows the counts of a dry run, and starts the replay once they are confirmed.
  * @param {{collection: string, name: string}} target
  * @param {Row} request
+ * @param {number} [unloggedBefore] when the log was created, if the chosen start is earlier
  */
-async function preview({ collection, name }, request) {
+async function preview({ collection, name }, request, unloggedBefore) {
   const path = inVpn(collection, name);
   const progress = link([collection, name, "replay"], route.value.query);
   const counts = await act(path, "startReplay", { ...request, dryRun: true });
@@ -221,6 +223,8 @@ async function preview({ collection, name }, request) {
         `No message in this range matches the endpoint's subscriptions${request.selector ? " and the selector" : ""}` +
           (counts.keptMsgCount > 0 ? ", apart from any that are still waiting." : "."),
       ),
+    unloggedBefore &&
+      notice("warning", `The log was created at ${time(unloggedBefore)}, and lacks what was published before then.`),
     counts.topicFilterRemark && notice("info", counts.topicFilterRemark),
     counts.hasGap && acceptGapField(),
     lost > 0 && h(Field, { type: "checkbox", required: true, label: `Discard ${plural(lost, "message")}` }),

@@ -15,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 public final class MockBroker implements AfterEachCallback {
     private final HttpServer server;
     private final List<Request> requests = new CopyOnWriteArrayList<>();
+    private final Map<String, String> headers = new ConcurrentHashMap<>();
     private volatile String majorVersion = Integer.toString(BuildInfo.current().majorVersion());
 
     public record Request(String method, URI uri, String authorization, String body) {}
@@ -68,6 +70,7 @@ public final class MockBroker implements AfterEachCallback {
             requests.add(request);
             byte[] bytes = body.apply(request).getBytes(UTF_8);
             exchange.getResponseHeaders().add("Content-Type", "application/json");
+            headers.forEach(exchange.getResponseHeaders()::add);
             if (!majorVersion.isEmpty()) {
                 exchange.getResponseHeaders().add(BuildInfo.MAJOR_VERSION_HEADER, majorVersion);
             }
@@ -77,6 +80,12 @@ public final class MockBroker implements AfterEachCallback {
             }
             exchange.close();
         });
+        return this;
+    }
+
+    /** Adds a header to every answer. */
+    public MockBroker withHeader(String name, String value) {
+        headers.put(name, value);
         return this;
     }
 

@@ -387,6 +387,9 @@ final class ActionOperations {
                 .number(
                         "trimmedBeforeTime",
                         "The time from which the log is whole, in Unix seconds, if messages after the start have been trimmed; otherwise 0.")
+                .number(
+                        "unloggedBeforeTime",
+                        "When the log was created, in Unix seconds, if that is after the start and nothing has been trimmed; otherwise 0.")
                 .number("ratePerSecond", "As requested.")
                 .flag("dryRun", "As requested.")
                 .number("matchingMsgCount", "With dryRun: how many would be replayed.")

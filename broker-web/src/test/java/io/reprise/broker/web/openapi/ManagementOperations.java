@@ -291,7 +291,7 @@ final class ManagementOperations {
                         .plain(
                                 "application/jsonl",
                                 Parameters.text().format("binary"),
-                                "A message file. If the export fails, the connection breaks before the response ends.",
+                                "A message file. If the export fails, the connection breaks before the response ends. The header Reprise-Warning says if the log was created after the start.",
                                 "")
                         .roles(Roles.ADMIN)
                         .failsWith(ErrorCode.INVALID_TOPIC),

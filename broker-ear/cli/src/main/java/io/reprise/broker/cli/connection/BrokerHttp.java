@@ -175,11 +175,11 @@ public final class BrokerHttp implements AutoCloseable {
         }
     }
 
-    /** Passes each line of a response to the reader, and fails if the response is incomplete. */
-    public void download(String path, Consumer<String> reader) {
+    /** Passes on a response's warning and then each of its lines, and fails if the response is incomplete. */
+    public void download(String path, Consumer<String> warnings, Consumer<String> reader) {
         HttpUriRequestBase request = request("GET", path);
         request.setConfig(PATIENT);
-        readLines(request, line -> {
+        readLines(request, warnings, line -> {
             reader.accept(line);
             return true;
         });
@@ -187,19 +187,22 @@ public final class BrokerHttp implements AutoCloseable {
 
     /** Passes each line of a stream to the reader until it returns false. */
     public void stream(String path, Predicate<String> reader) {
-        if (readLines(request("GET", path), reader)) {
+        if (readLines(request("GET", path), warning -> {}, reader)) {
             throw ExitCode.UNAVAILABLE.failure("The broker ended the stream.");
         }
     }
 
     /** Returns whether the response ended before the reader returned false. */
-    private boolean readLines(HttpUriRequestBase request, Predicate<String> reader) {
+    private boolean readLines(HttpUriRequestBase request, Consumer<String> warnings, Predicate<String> reader) {
         try {
             ClassicHttpResponse response = client.executeOpen(null, request, null);
             if (response.getCode() != 200) {
                 throw read(request, response).failure();
             }
             checkVersion(response);
+            for (var warning : response.getHeaders("Reprise-Warning")) {
+                warnings.accept(warning.getValue());
+            }
             var lines = new BufferedReader(
                     new InputStreamReader(response.getEntity().getContent(), UTF_8));
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {

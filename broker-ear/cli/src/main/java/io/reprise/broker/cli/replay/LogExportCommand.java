@@ -1,13 +1,13 @@
 package io.reprise.broker.cli.replay;
 
-import io.reprise.broker.cli.terminal.CommandFailure;
-import io.reprise.broker.model.spi.GapRefusal;
 import io.reprise.broker.cli.argument.LogPosition;
 import io.reprise.broker.cli.connection.BrokerHttp;
 import io.reprise.broker.cli.connection.Session;
+import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.model.json.MessageLineWriter;
+import io.reprise.broker.model.spi.GapRefusal;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -100,9 +100,10 @@ public final class LogExportCommand implements Runnable {
     }
 
     private void export(Consumer<String> out) {
-        String log = LogCommands.path(LogCommands.require(session));
+        String path =
+                session.semp().path("monitor", LogCommands.path(LogCommands.require(session)) + "/export" + query());
         try {
-            session.http().download(session.semp().path("monitor", log + "/export" + query()), line -> {
+            session.http().download(path, warning -> session.terminal().note("Warning: " + warning), line -> {
                 out.accept(line);
                 exported += MessageLineWriter.isBodyPart(line) ? 0 : 1;
             });

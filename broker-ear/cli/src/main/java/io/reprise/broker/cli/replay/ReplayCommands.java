@@ -4,12 +4,10 @@ import io.reprise.broker.cli.argument.Count;
 import io.reprise.broker.cli.argument.LogPosition;
 import io.reprise.broker.cli.connection.Semp;
 import io.reprise.broker.cli.connection.Session;
-import io.reprise.broker.cli.terminal.CommandFailure;
 import io.reprise.broker.cli.terminal.ExitCode;
 import io.reprise.broker.cli.terminal.Fields;
 import io.reprise.broker.cli.terminal.Table;
 import jakarta.json.JsonObject;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -80,12 +78,19 @@ public record ReplayCommands(Session session) {
             request.put("keepBacklog", keepBacklog);
         }
         consumed.addTo(request);
-        JsonObject plan = plan(queue, request, from == null || consumed.hasPeriod() ? null : from.age());
+        JsonObject plan = plan(queue, request, from != null && !consumed.hasPeriod());
         if (dryRun) {
             session.print(plan, consequences(plan));
             return;
         }
-        consumed.requireNoGap(plan);
+        boolean startsBeforeLog = Fields.number(plan, "unloggedBeforeTime") != 0;
+        if (startsBeforeLog && from != null && from.age() != null) {
+            // A client may not read the log, so the dry run names its first message.
+            long firstTime = Fields.number(plan, "fromTime");
+            request.putAll(firstTime == 0 ? Map.of("acceptGap", true) : Map.of("fromTime", firstTime));
+        } else {
+            consumed.requireNoGap(plan);
+        }
         if (!Fields.text(plan, "rejection").isEmpty()) {
             throw ExitCode.FAILED.failure("The replay would fail. " + Fields.text(plan, "rejection"));
         }
@@ -103,6 +108,11 @@ public record ReplayCommands(Session session) {
         }
         JsonObject started = session.semp().action(Semp.queue(queue) + "/startReplay", request);
         LogCommands.noteTrim(session, started);
+        if (startsBeforeLog) {
+            session.terminal()
+                    .note("Warning: The log was created at " + Fields.time(plan, "unloggedBeforeTime")
+                            + ", and lacks what was published before then.");
+        }
         if (wait) {
             JsonObject end = await(
                     queue,
@@ -123,24 +133,14 @@ public record ReplayCommands(Session session) {
         }
     }
 
-    /** Makes a dry run. If the requested start is before the log's creation, which the broker rejects, moves it there. */
-    private JsonObject plan(String queue, Map<String, Object> request, @Nullable Duration age) {
+    /** Makes a dry run. It accepts a gap after a start, so that the broker reports one instead of refusing. */
+    private JsonObject plan(String queue, Map<String, Object> request, boolean hasStart) {
         Map<String, Object> dryRun = new HashMap<>(request);
         dryRun.put("dryRun", true);
-        try {
-            return session.semp().action(Semp.queue(queue) + "/startReplay", dryRun);
-        } catch (CommandFailure rejected) {
-            if (age == null || rejected.exitCode() != ExitCode.FAILED) {
-                throw rejected;
-            }
-            // A client may not read the log, so another dry run finds its first message.
+        if (hasStart) {
             dryRun.put("acceptGap", true);
-            JsonObject plan = session.semp().action(Semp.queue(queue) + "/startReplay", dryRun);
-            long firstTime = Fields.number(plan, "fromTime");
-            request.putAll(firstTime == 0 ? Map.of("acceptGap", true) : Map.of("fromTime", firstTime));
-            session.terminal().note("The log was created later than that, so the replay starts at its beginning.");
-            return plan;
         }
+        return session.semp().action(Semp.queue(queue) + "/startReplay", dryRun);
     }
 
     private static String consequences(JsonObject plan) {

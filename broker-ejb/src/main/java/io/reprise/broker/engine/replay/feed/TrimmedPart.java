@@ -1,6 +1,5 @@
 package io.reprise.broker.engine.replay.feed;
 
-import io.reprise.broker.model.spi.GapRefusal;
 import io.reprise.broker.engine.commit.VpnCore;
 import io.reprise.broker.engine.endpoint.ReplayLogConfig;
 import io.reprise.broker.engine.state.ReplayLogSummary;
@@ -8,6 +7,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.replay.ReplayRange;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.GapRefusal;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -69,15 +69,18 @@ public record TrimmedPart(long throughMsgId, long beforeMillis, long createdMill
 
     /** Adds to a range what it lacks of the requested one. */
     public ReplayRange describe(ReplayRange range, ReplayStart start) {
-        return cuts(start)
-                ? new ReplayRange(
-                        range.fromTimeMillis(),
-                        range.firstMsgId(),
-                        range.lastMsgId(),
-                        range.loggedMsgs(),
-                        reachMillis(),
-                        !(start instanceof ReplayStart.Beginning))
-                : range;
+        boolean isTrimmed = cuts(start);
+        boolean isEarly = !isTrimmed
+                && start instanceof ReplayStart.FromTime from
+                && from.time().toEpochMilli() < createdMillis;
+        return new ReplayRange(
+                range.fromTimeMillis(),
+                range.firstMsgId(),
+                range.lastMsgId(),
+                range.loggedMsgs(),
+                isTrimmed ? reachMillis() : 0,
+                isEarly ? createdMillis : 0,
+                isEarly || (isTrimmed && !(start instanceof ReplayStart.Beginning)));
     }
 
     private long reachMillis() {

@@ -1,6 +1,5 @@
 package io.reprise.broker.web.management.replay;
 
-import io.reprise.broker.model.spi.GapRefusal;
 import static io.reprise.broker.web.management.replay.LogParameters.TOPIC;
 
 import io.reprise.broker.model.error.BrokerException;
@@ -13,6 +12,7 @@ import io.reprise.broker.model.replay.LogSelection;
 import io.reprise.broker.model.replay.LoggedMessage;
 import io.reprise.broker.model.replay.ReplayLog;
 import io.reprise.broker.model.replay.ReplayStart;
+import io.reprise.broker.model.spi.GapRefusal;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.web.request.Problems;
 import io.reprise.broker.web.request.QueryParameters;
@@ -71,6 +71,14 @@ record LogExport(ReplayLog log, ReplayStart start, LogSelection selection) {
                                 through.or(() -> to.map(time -> log.beforeTime(time.plusMillis(1))))
                                         .orElse(newest)),
                         filters));
+    }
+
+    /** Says so if the start precedes the log. Its creation is listed in whole seconds, so that second counts as part of it. */
+    Optional<String> warning() {
+        long createdMillis = log.status().createdMillis();
+        return start instanceof ReplayStart.FromTime from && from.time().getEpochSecond() < createdMillis / 1_000
+                ? Optional.of(ReplayResponses.createdLater(createdMillis))
+                : Optional.empty();
     }
 
     /** Throws if trimming overtakes the export and would leave a gap. Within the head start, it moves a start that accepts a gap. */

@@ -112,7 +112,9 @@ public final class LoggedMessages extends EngineResource {
                 ClientConnection.abortResponse();
             }
         };
-        return Payloads.asDownload(Response.ok(lines), "application/jsonl");
+        Response.ResponseBuilder response = Response.ok(lines);
+        export.warning().ifPresent(text -> response.header("Reprise-Warning", text));
+        return Payloads.asDownload(response, "application/jsonl");
     }
 
     private ReplayLog log(ReplayLogCall call) {

@@ -26,6 +26,7 @@ final class ReplayResponses {
         result.put("loggedMsgCount", range.loggedMsgs());
         result.put("ratePerSecond", (long) request.ratePerSecond());
         result.put("trimmedBeforeTime", (range.trimmedBeforeMillis() + 999) / 1_000);
+        result.put("unloggedBeforeTime", range.unloggedBeforeMillis() / 1_000);
         result.put("dryRun", false);
         return result;
     }
@@ -84,6 +85,9 @@ final class ReplayResponses {
             text.append(" been trimmed, and " + (preview.range().hasGap() ? "the log " : "") + "reaches back only to "
                     + Instant.ofEpochMilli(preview.range().trimmedBeforeMillis()) + ".");
         }
+        if (preview.range().unloggedBeforeMillis() != 0) {
+            text.append(" " + createdLater(preview.range().unloggedBeforeMillis()));
+        }
         if (!preview.rejection().isEmpty()) {
             text.append(" Warning: the replay would fail. " + preview.rejection());
         }
@@ -100,6 +104,11 @@ final class ReplayResponses {
         BrokenPoints.describe(preview.brokenRestorePoints())
                 .ifPresent(warning -> text.append(" " + warning + ", so take a new backup afterwards."));
         return text.toString();
+    }
+
+    static String createdLater(long createdMillis) {
+        return "The log was created at " + Instant.ofEpochMilli(createdMillis)
+                + ", and lacks what was published before then.";
     }
 
     private static String messages(long count) {

@@ -79,10 +79,11 @@ record StartReplayBody(ReplayRequest request, boolean dryRun, Optional<String> l
 
     /** Listed times are rounded down to seconds, so a start at the log's listed creation time would precede the log. Corrects that. */
     StartReplayBody alignedWith(ReplayLogView log) {
-        if (!request.from().equals(new ReplayStart.FromTime(Instant.ofEpochSecond(log.createdMillis() / 1_000)))) {
+        if (!(request.from() instanceof ReplayStart.FromTime from
+                && from.time().equals(Instant.ofEpochSecond(log.createdMillis() / 1_000)))) {
             return this;
         }
-        ReplayStart created = new ReplayStart.FromTime(Instant.ofEpochMilli(log.createdMillis()));
+        ReplayStart created = new ReplayStart.FromTime(Instant.ofEpochMilli(log.createdMillis()), from.acceptGap());
         return new StartReplayBody(
                 new ReplayRequest(
                         created,
