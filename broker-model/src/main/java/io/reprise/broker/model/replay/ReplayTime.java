@@ -41,6 +41,13 @@ public sealed interface ReplayTime {
 
     Instant resolve(InstantSource clock);
 
+    /** Resolves an inclusive end. An absolute time on a whole second includes that second, because listed times are rounded down. */
+    default Instant resolveEnd(InstantSource clock) {
+        return this instanceof Point point && point.instant().getNano() == 0
+                ? point.instant().plusMillis(999)
+                : resolve(clock);
+    }
+
     /**
      * Parses a time. It does not check whether the replay log reaches back that far.
      *

@@ -206,17 +206,17 @@ public final class JsonFields {
 
     /** Reads Unix seconds or a time as text. A relative time counts back from the clock's. */
     public Optional<Instant> time(String name, InstantSource clock) {
-        return read(name, ReplayTime.ALLOWED, value -> value instanceof String || value instanceof Long ? value : null)
-                .flatMap(value -> problems.parse(() -> ReplayTime.parse(name, value.toString())))
-                .map(time -> time.resolve(clock));
+        return replayTime(name).map(time -> time.resolve(clock));
     }
 
-    /** Reads an inclusive upper bound. Unix seconds include their whole second, because listed times are rounded down. */
+    /** Reads a time as an {@linkplain ReplayTime#resolveEnd inclusive end}. */
     public Optional<Instant> endTime(String name, InstantSource clock) {
-        boolean inSeconds = ReplayTime.UNIX_SECONDS
-                .matcher(rawValue(name).orElse("").toString())
-                .matches();
-        return time(name, clock).map(time -> inSeconds ? time.plusMillis(999) : time);
+        return replayTime(name).map(time -> time.resolveEnd(clock));
+    }
+
+    private Optional<ReplayTime> replayTime(String name) {
+        return read(name, ReplayTime.ALLOWED, value -> value instanceof String || value instanceof Long ? value : null)
+                .flatMap(value -> problems.parse(() -> ReplayTime.parse(name, value.toString())));
     }
 
     public Optional<ReplicationGroupMsgId> messageId(String name) {

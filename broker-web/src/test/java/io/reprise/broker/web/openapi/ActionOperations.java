@@ -343,7 +343,7 @@ final class ActionOperations {
                 .text("replayLogName", "The name of the VPN's replay log.")
                 .text("fromTime", "Start time." + TIME)
                 .text("afterMsg", "Starts after this replicationGroupMsgId.")
-                .text("toTime", "End time." + TIME)
+                .text("toTime", "End time. One on a whole second includes that second." + TIME)
                 .text("toMsg", "Ends with this replicationGroupMsgId.")
                 .text(
                         "consumedAfter",
@@ -399,7 +399,9 @@ final class ActionOperations {
                 .number(
                         "discardThroughMsgId",
                         "With dryRun: the value for the start, which then keeps all later messages.")
-                .text("discardCheck", "With dryRun: the value for the start, which then discards only the counted messages.")
+                .text(
+                        "discardCheck",
+                        "With dryRun: the value for the start, which then discards only the counted messages.")
                 .number(
                         "keptMsgCount",
                         "With dryRun: how many would stay on the endpoint. Those that the replay selects count in matchingMsgCount too.")

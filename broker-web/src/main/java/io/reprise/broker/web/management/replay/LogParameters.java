@@ -16,17 +16,16 @@ final class LogParameters {
     private LogParameters() {}
 
     static Optional<Instant> time(QueryParameters query, String name, InstantSource clock, Problems problems) {
-        return Optional.ofNullable(query.get(name))
-                .flatMap(text -> problems.parse(
-                        () -> ReplayTime.parse("parameter " + name, text).resolve(clock)));
+        return parse(query, name, problems).map(time -> time.resolve(clock));
     }
 
-    /** An end in Unix seconds includes that whole second. */
     static Optional<Instant> endTime(QueryParameters query, String name, InstantSource clock, Problems problems) {
-        String text = query.get(name);
-        boolean isWholeSecond =
-                text != null && ReplayTime.UNIX_SECONDS.matcher(text).matches();
-        return time(query, name, clock, problems).map(time -> time.plusMillis(isWholeSecond ? 999 : 0));
+        return parse(query, name, problems).map(time -> time.resolveEnd(clock));
+    }
+
+    private static Optional<ReplayTime> parse(QueryParameters query, String name, Problems problems) {
+        return Optional.ofNullable(query.get(name))
+                .flatMap(text -> problems.parse(() -> ReplayTime.parse("parameter " + name, text)));
     }
 
     static void rejectBoth(QueryParameters query, String name, String alternative, Problems problems) {

@@ -50,6 +50,9 @@ class LogExportTest {
         "fromTime=-PT20S, bc",
         "fromTime=-PT5S, ''",
         "fromTime=-PT9H&toTime=1700000010, ab",
+        "toTime=2023-11-14T22:13:30Z, ab",
+        "toTime=2023-11-14T22:13:30.000Z, ab",
+        "toTime=2023-11-14T22:13:30.122Z, a",
         "toTime=-PT9H, ''",
         "afterMsg=ID1&toMsg=ID2, b",
         "topic=t/a&topic=t/c, ac",
@@ -77,7 +80,8 @@ class LogExportTest {
         trimAllButTheLast();
 
         assertThat(server.as("admin").get(EXPORT + withIds(start)).sempDescription())
-                .contains("reaches back only to 2023-11-14T22:13:30.124Z", "acceptGap");
+                .contains("reaches back only to 2023-11-14T22:13:30.124Z", "acceptGap=true")
+                .doesNotContain("--accept-gap");
         assertThat(bodies(withIds(start) + "&acceptGap=true")).containsExactly("c");
         assertThat(bodies(withIds("afterMsg=ID2"))).containsExactly("c");
     }
@@ -88,6 +92,17 @@ class LogExportTest {
         server.engine().beforeNext(ReplayLog.class, call, this::trimAllButTheLast);
 
         assertThatThrownBy(() -> bodies("fromTime=-PT9H")).hasStackTraceContaining("IOException");
+    }
+
+    @Test
+    void onlyAStartBeforeTheLogsCreationGetsAWarning() {
+        assertThat(server.as("admin").get(EXPORT + "fromTime=-PT9H").header("Reprise-Warning"))
+                .isEqualTo(
+                        "The log was created at 2023-11-14T22:13:20.123Z, and lacks what was published before then.");
+        for (String whole : List.of("", "fromTime=1700000000")) {
+            assertThat(server.as("admin").get(EXPORT + whole).header("Reprise-Warning"))
+                    .isNullOrEmpty();
+        }
     }
 
     @Test

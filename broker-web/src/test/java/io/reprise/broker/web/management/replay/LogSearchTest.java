@@ -47,6 +47,7 @@ class LogSearchTest {
         "topic=p/x/%3E, p/x/0 p/x/1 p/x/2",
         "topic=p/x/%3E&receivedFrom=-PT20S&order=desc, p/x/2 p/x/1",
         "receivedFrom=1700000010&receivedTo=1700000010, p/x/1 p/y/1",
+        "receivedFrom=2023-11-14T22:13:30Z&receivedTo=2023-11-14T22:13:30Z, p/x/1 p/y/1",
         "receivedFrom=1700000010&receivedTo=1700000010&order=desc, p/y/1 p/x/1",
         "topic=!p/x/*&receivedTo=-PT15S&selector=scan%3E0, p/y/1",
         "receivedFrom=-PT1S, ''"
