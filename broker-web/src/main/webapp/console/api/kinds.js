@@ -48,7 +48,6 @@ export const REPLAY_LOGS = {
   title: "Replay log",
   about: "A replay log keeps published messages, so that a queue can receive them again.",
   deletion: "The logged messages can no longer be replayed, and running replays fail.",
-  initial: { ingressEnabled: true, egressEnabled: true, maxSpoolUsage: 1000 },
 };
 
 /** @type {Kind} */

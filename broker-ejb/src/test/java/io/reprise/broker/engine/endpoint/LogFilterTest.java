@@ -34,7 +34,7 @@ class LogFilterTest {
 
     @Test
     void logsNothingWhileIngressIsDisabled() {
-        assertThat(isLogged(log(Map.of()), "a")).isFalse();
+        assertThat(isLogged(log(Map.of("ingressEnabled", false)), "a")).isFalse();
         assertThat(isLogged(log(Map.of("ingressEnabled", true)), "a")).isTrue();
     }
 

@@ -25,7 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ReplayLogChangesTest {
-    private static final ReplayLogSettings OFF = ReplayLogSettings.DEFAULTS;
+    private static final ReplayLogSettings OFF = ReplayLogSettings.DEFAULTS.with(
+            Map.of("ingressEnabled", false, "egressEnabled", false, "maxSpoolUsage", 0));
     private static final ReplayLogSettings ON =
             OFF.with(Map.of("ingressEnabled", true, "egressEnabled", true, "maxSpoolUsage", 10));
 
@@ -119,6 +120,16 @@ class ReplayLogChangesTest {
         broker = broker.restarted();
         assertThat(view().name()).isEqualTo("more");
         assertThat(view().filters()).isEmpty();
+        assertThat(view().settings()).isEqualTo(OFF);
+    }
+
+    /** Every release has stored all three, so a new default changes no existing log. */
+    @Test
+    void aStoredLogKeepsTheFormerDefaults() {
+        broker.administration.createReplayLog("all", OFF);
+
+        broker = broker.restarted();
+
         assertThat(view().settings()).isEqualTo(OFF);
     }
 

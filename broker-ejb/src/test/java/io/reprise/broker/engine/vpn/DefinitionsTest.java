@@ -201,7 +201,7 @@ class DefinitionsTest {
                         + "{'queueName':'wild','subscriptions':[{'subscriptionTopic':''}]}],"
                         + "'topicEndpoints':[{'topicEndpointName':'t','selector':'a ='},"
                         + "{'topicEndpointName':'two','subscriptions':[{'subscriptionTopic':'a'},{'subscriptionTopic':'b'}]}],"
-                        + "'replayLogs':[{'replayLogName':'l','ingressEnabled':true},{'replayLogName':'m'}],"
+                        + "'replayLogs':[{'replayLogName':'l','maxSpoolUsage':0},{'replayLogName':'m'}],"
                         + "'clientUsernames':[{'clientUsername':'u','aclProfileName':'none'}]}]}"),
                 FAIL);
 

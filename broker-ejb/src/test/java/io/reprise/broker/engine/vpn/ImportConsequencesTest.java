@@ -123,7 +123,7 @@ class ImportConsequencesTest {
     @Test
     void mergingChangesOnlyTheNamedSettingsAlsoBackToTheirDefaults() {
         merge(
-                "'queues':[{'queueName':'q','maxRedelivery':3,'accessType':'non-exclusive'}],'replayLogs':[{'replayLogName':'l','maxSpoolUsage':1}]");
+                "'queues':[{'queueName':'q','maxRedelivery':3,'accessType':'non-exclusive'}],'replayLogs':[{'replayLogName':'l','ingressEnabled':false,'maxSpoolUsage':1}]");
 
         ImportPlan plan = merge("'queues':[{'queueName':'q','maxRedelivery':0,'partitionCount':2}],"
                 + "'replayLogs':[{'replayLogName':'l','ingressEnabled':true}],"
@@ -134,6 +134,25 @@ class ImportConsequencesTest {
                         .map(AttributeChange::name))
                 .containsExactlyInAnyOrder(
                         "maxRedelivery", "partitionCount", "ingressEnabled", "publishTopicDefaultAction");
+    }
+
+    @Test
+    void anExportOfTheFirstVersionLeavesADisabledLogAsItIs() {
+        merge("'replayLogs':[{'replayLogName':'l','ingressEnabled':false,'egressEnabled':false,'maxSpoolUsage':0}]");
+
+        ImportPlan plan = run(broker.definitions(), "'replayLogs':[{'replayLogName':'l'}]", OnConflict.REPLACE, false);
+
+        assertThat(plan.changes())
+                .noneMatch(change ->
+                        change.name().equals("l") && !change.attributes().isEmpty());
+        assertThat(broker.administration
+                        .replayLogView()
+                        .orElseThrow()
+                        .settings()
+                        .toMap())
+                .containsEntry("ingressEnabled", false)
+                .containsEntry("egressEnabled", false)
+                .containsEntry("maxSpoolUsage", 0L);
     }
 
     @Test

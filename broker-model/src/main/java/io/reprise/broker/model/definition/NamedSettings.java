@@ -1,6 +1,7 @@
 package io.reprise.broker.model.definition;
 
 import io.reprise.broker.model.endpoint.EndpointSettings;
+import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.RetryDefaults;
 import io.reprise.broker.model.management.VpnSettings;
 import java.util.ArrayList;
@@ -81,16 +82,17 @@ public final class NamedSettings {
 
     /**
      * Returns the document's VPN as it applies to an existing one. A document of the first version omits the {@linkplain
-     * EndpointSettings#formerDefaults former defaults}, so its silence about those attributes must not change an endpoint.
+     * EndpointSettings#formerDefaults former defaults}, so its silence about those attributes must not change an endpoint or a replay log.
      */
     public VpnDefinition overExisting(VpnDefinition wanted, Supplier<VpnDefinition> current) {
         if (!omitsFormerDefaults) {
             return wanted;
         }
         RetryDefaults defaults = RetryDefaults.of(wanted.settings());
+        VpnDefinition existing = current.get();
         List<EndpointDefinition> endpoints = merge(
                 wanted.endpoints(),
-                current.get().endpoints(),
+                existing.endpoints(),
                 each -> key(wanted.name(), each.kind(), each.name()),
                 (each, old, named) -> {
                     Map<String, Object> kept = old.settings().toMap();
@@ -105,7 +107,17 @@ public final class NamedSettings {
                             .withUnset(each.settings().values().unset());
                     return new EndpointDefinition(each.kind(), each.name(), settings, each.subscriptions());
                 });
-        return new VpnDefinition(wanted.name(), wanted.settings(), endpoints, wanted.replayLogs(), wanted.objects());
+        List<ReplayLogDefinition> logs = merge(
+                wanted.replayLogs(),
+                existing.replayLogs(),
+                each -> key(wanted.name(), DefinitionNames.REPLAY_LOGS, each.name()),
+                (each, old, named) -> {
+                    Map<String, Object> kept = old.settings().toMap();
+                    kept.keySet().retainAll(ReplayLogSettings.changedDefaults());
+                    kept.keySet().removeAll(named.keySet());
+                    return new ReplayLogDefinition(each.name(), each.settings().with(kept), each.filters());
+                });
+        return new VpnDefinition(wanted.name(), wanted.settings(), endpoints, logs, wanted.objects());
     }
 
     private interface Merger<T> {

@@ -12,15 +12,15 @@ public final class ReplayLogAttributes {
             "ingressEnabled",
             new AttributeType.Flag(),
             "",
-            false,
+            true,
             "Whether new messages are logged. Requires a quota, and does not affect delivery to endpoints.");
     public static final Attribute<Boolean> EGRESS_ENABLED = ALL.declare(
-            "egressEnabled", new AttributeType.Flag(), "", false, "Whether replays are allowed. Requires a quota.");
+            "egressEnabled", new AttributeType.Flag(), "", true, "Whether replays are allowed. Requires a quota.");
     public static final Attribute<Long> MAX_SPOOL_USAGE = ALL.declare(
             "maxSpoolUsage",
             new AttributeType.Whole(0, 6_000_000),
             "MB",
-            0L,
+            1_000L,
             "Quota for bodies, properties and topics, in 10^6 bytes. The oldest messages are trimmed at 90 % of it.");
     public static final Attribute<Boolean> TOPIC_FILTER_ENABLED = ALL.declare(
             "topicFilterEnabled",

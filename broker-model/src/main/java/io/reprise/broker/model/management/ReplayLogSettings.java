@@ -4,12 +4,21 @@ import io.reprise.broker.model.settings.Attribute;
 import io.reprise.broker.model.settings.AttributeValues;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 
 /** The complete, validated {@linkplain ReplayLogAttributes settings} of a replay log. Immutable. */
 public record ReplayLogSettings(AttributeValues values) {
     private static final long BYTES_PER_MB = 1_000_000;
 
     public static final ReplayLogSettings DEFAULTS = new ReplayLogSettings(ReplayLogAttributes.ALL.defaults());
+
+    /** Returns the names of the attributes whose defaults were different in the releases 1.x. */
+    public static Set<String> changedDefaults() {
+        return Set.of(
+                ReplayLogAttributes.INGRESS_ENABLED.name(),
+                ReplayLogAttributes.EGRESS_ENABLED.name(),
+                ReplayLogAttributes.MAX_SPOOL_USAGE.name());
+    }
 
     /**
      * Returns a copy with the attributes of a JSON object applied. The keys are the management API's names.

@@ -17,9 +17,9 @@ class ReplayLogSettingsTest {
     void hasTheDocumentedDefaults() {
         assertThat(ReplayLogSettings.DEFAULTS.toMap())
                 .containsExactly(
-                        entry("ingressEnabled", false),
-                        entry("egressEnabled", false),
-                        entry("maxSpoolUsage", 0L),
+                        entry("ingressEnabled", true),
+                        entry("egressEnabled", true),
+                        entry("maxSpoolUsage", 1_000L),
                         entry("topicFilterEnabled", false),
                         entry("maxMsgAge", 0L));
     }

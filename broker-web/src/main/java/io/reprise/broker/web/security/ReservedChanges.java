@@ -42,10 +42,16 @@ public final class ReservedChanges {
                 checkQuota(quota, before.values().get(quota), after.values().get(quota)));
     }
 
-    /** The log does not count towards the VPN's quota. A new one starts from the defaults, in which it has no room. */
+    /** The log does not count towards the VPN's quota. */
     public static void check(ReplayLogSettings before, ReplayLogSettings after) {
         Attribute<Long> quota = ReplayLogAttributes.MAX_SPOOL_USAGE;
         checkQuota(quota, before.values().get(quota), after.values().get(quota));
+    }
+
+    /** The default quota of a new log is room that the VPN did not have, too. */
+    public static void checkNew(ReplayLogSettings log) {
+        Attribute<Long> quota = ReplayLogAttributes.MAX_SPOOL_USAGE;
+        checkQuota(quota, 0, log.values().get(quota));
     }
 
     /** The quota is lost with the log, so the VPN's administrator could not create it again. */
@@ -84,7 +90,7 @@ public final class ReservedChanges {
                 if (isNew) {
                     vpnOf(change, document)
                             .flatMap(vpn -> vpn.replayLogs().stream())
-                            .forEach(log -> check(ReplayLogSettings.DEFAULTS, log.settings()));
+                            .forEach(log -> checkNew(log.settings()));
                 }
                 checkQuota(ReplayLogAttributes.MAX_SPOOL_USAGE, change);
             } else if (change.collection().equals(ObjectKind.REST_CONSUMER.collection())) {

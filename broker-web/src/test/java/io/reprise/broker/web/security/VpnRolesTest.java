@@ -87,7 +87,10 @@ class VpnRolesTest {
         assertThat(refusal.status()).isEqualTo(403);
         assertThat(refusal.sempDescription()).contains("replay log", "whole server");
         assertThat(server.as("admin").delete(log).status()).isEqualTo(200);
-        assertThat(owner.json("PUT", log, "{'maxSpoolUsage':0}").status()).isEqualTo(200);
+        assertThat(owner.json("PUT", log, "{}").status()).isEqualTo(403);
+        assertThat(owner.json("PUT", log, "{'ingressEnabled':false,'egressEnabled':false,'maxSpoolUsage':0}")
+                        .status())
+                .isEqualTo(200);
         assertThat(owner.delete(log).status()).isEqualTo(200);
     }
 

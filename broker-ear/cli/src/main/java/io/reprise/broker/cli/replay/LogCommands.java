@@ -43,8 +43,7 @@ public record LogCommands(Session session) {
             @Option(names = "--max-age", paramLabel = "AGE", converter = Durations.Seconds.class, description = MAX_AGE)
                     @Nullable
                     Long maxAgeSeconds) {
-        Map<String, Object> attributes = new HashMap<>(Map.of(
-                "replayLogName", name, "maxSpoolUsage", quotaMegabytes, "ingressEnabled", true, "egressEnabled", true));
+        Map<String, Object> attributes = new HashMap<>(Map.of("replayLogName", name, "maxSpoolUsage", quotaMegabytes));
         if (maxAgeSeconds != null) {
             attributes.put("maxMsgAge", maxAgeSeconds);
         }

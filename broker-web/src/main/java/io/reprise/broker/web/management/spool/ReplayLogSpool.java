@@ -4,8 +4,6 @@ import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.management.ReplayLogName;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.ReplayLogView;
-import io.reprise.broker.model.replay.RestorePoint;
-import io.reprise.broker.model.replay.RestorePoints;
 import io.reprise.broker.model.spi.BrokenPoints;
 import io.reprise.broker.model.topic.TopicFilter;
 import io.reprise.broker.web.management.RowListing;
@@ -16,12 +14,10 @@ import io.reprise.broker.web.semp.Row;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The configuration of the replay log. A VPN has at most one. */
-record ReplayLogSpool(ReplayLogCall call, ReplayLogAdministration vpn)
-        implements Spool<ReplayLogSettings> {
+record ReplayLogSpool(ReplayLogCall call, ReplayLogAdministration vpn) implements Spool<ReplayLogSettings> {
     @Override
     public Listing list() {
         return new RowListing(
@@ -53,7 +49,7 @@ record ReplayLogSpool(ReplayLogCall call, ReplayLogAdministration vpn)
 
     @Override
     public Stored<ReplayLogSettings> create(String name, ReplayLogSettings settings) {
-        ReservedChanges.check(defaults(), settings);
+        ReservedChanges.checkNew(settings);
         return stored(vpn.createReplayLog(name, settings));
     }
 

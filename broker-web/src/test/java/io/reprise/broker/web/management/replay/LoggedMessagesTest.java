@@ -250,7 +250,7 @@ class LoggedMessagesTest {
                 .isEqualTo(
                         engine.withIds(
                                 "{\"msgVpnName\":\"default\",\"replayLogName\":\"all\",\"ingressEnabled\":true,"
-                                        + "\"egressEnabled\":false,\"maxSpoolUsage\":5,\"topicFilterEnabled\":true,\"maxMsgAge\":0,"
+                                        + "\"egressEnabled\":true,\"maxSpoolUsage\":5,\"topicFilterEnabled\":true,\"maxMsgAge\":0,"
                                         + "\"createdTime\":1000,\"spoolUsageBytes\":2500,\"msgSpoolUsage\":2500,\"spooledMsgCount\":24,\"oldestMsgId\":10,"
                                         + "\"oldestReplicationGroupMsgId\":\"RMID(10)\",\"oldestSpooledTime\":1000,\"trimmedBeforeTime\":1000,\"newestMsgId\":250,"
                                         + "\"newestReplicationGroupMsgId\":\"RMID(250)\","

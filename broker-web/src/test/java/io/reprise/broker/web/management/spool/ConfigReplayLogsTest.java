@@ -2,11 +2,14 @@ package io.reprise.broker.web.management.spool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.management.ReplayLogAttributes;
 import io.reprise.broker.model.management.ReplayLogSettings;
 import io.reprise.broker.model.management.ReplayLogView;
+import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.topic.TopicFilter;
+import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestResponse;
 import java.util.List;
@@ -42,10 +45,22 @@ class ConfigReplayLogsTest {
         assertThat(answer.status()).as(answer.text()).isEqualTo(200);
         assertThat(answer.etag()).isEqualTo("\"" + view().version() + "\"");
         assertThat(answer.data().toString())
-                .isEqualTo("{\"msgVpnName\":\"default\",\"replayLogName\":\"all\",\"ingressEnabled\":false,"
-                        + "\"egressEnabled\":false,\"maxSpoolUsage\":5,\"topicFilterEnabled\":false,\"maxMsgAge\":0}");
+                .isEqualTo("{\"msgVpnName\":\"default\",\"replayLogName\":\"all\",\"ingressEnabled\":true,"
+                        + "\"egressEnabled\":true,\"maxSpoolUsage\":5,\"topicFilterEnabled\":false,\"maxMsgAge\":0}");
         assertThat(answer.json().getJsonObject("links").getString("topicFilterSubscriptionsUri"))
                 .endsWith("/replayLogs/all/topicFilterSubscriptions");
+    }
+
+    @Test
+    void aLogWithOnlyANameRecordsAndReplays() {
+        server.engine().createEndpoint(EndpointKind.QUEUE, "q", "t");
+        server.as("admin").json("POST", LOGS, "{'replayLogName':'all'}");
+        server.engine().publish(Message.to(TopicName.of("t")).build());
+
+        TestResponse replay =
+                server.as("admin").json("PUT", "SEMP/v2/action/msgVpns/default/queues/q/startReplay", "{}");
+
+        assertThat(replay.text()).contains("\"loggedMsgCount\":1");
     }
 
     @Test
@@ -76,13 +91,13 @@ class ConfigReplayLogsTest {
     void patchKeepsOmittedAttributesAndPutResetsThem() {
         TestResponse first = create();
 
-        server.as("admin").json("PATCH", LOG, "{'replayLogName':'all','ingressEnabled':true}");
+        server.as("admin").json("PATCH", LOG, "{'replayLogName':'all','ingressEnabled':false}");
         assertThat(view().settings().maxSpoolBytes()).isEqualTo(5_000_000);
-        assertThat(view().settings().ingressEnabled()).isTrue();
+        assertThat(view().settings().ingressEnabled()).isFalse();
 
         TestResponse answer = server.as("admin").json("PUT", LOG, "{'egressEnabled':true,'maxSpoolUsage':7}");
         assertThat(answer.header("ETag")).isEqualTo(first.etagAfter(2));
-        assertThat(view().settings().ingressEnabled()).isFalse();
+        assertThat(view().settings().ingressEnabled()).isTrue();
         assertThat(view().settings().maxSpoolBytes()).isEqualTo(7_000_000);
     }
 
@@ -152,7 +167,7 @@ class ConfigReplayLogsTest {
     @Test
     void concurrentChangesToDifferentAttributesAreBothKept() {
         create();
-        ReplayLogSettings other = view().settings().with(ReplayLogAttributes.INGRESS_ENABLED, true);
+        ReplayLogSettings other = view().settings().with(ReplayLogAttributes.INGRESS_ENABLED, false);
         server.engine()
                 .beforeNext(
                         ReplayLogAdministration.class,
@@ -161,7 +176,7 @@ class ConfigReplayLogsTest {
 
         server.as("admin").json("PATCH", LOG, "{'maxSpoolUsage':7}");
 
-        assertThat(view().settings().ingressEnabled()).isTrue();
+        assertThat(view().settings().ingressEnabled()).isFalse();
         assertThat(view().settings().maxSpoolBytes()).isEqualTo(7_000_000);
     }
 
