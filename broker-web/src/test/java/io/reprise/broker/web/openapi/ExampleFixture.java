@@ -37,7 +37,8 @@ final class ExampleFixture {
         admin.json("PUT", CONFIG + "restDeliveryPoints/shop", "{}");
         admin.json("PUT", CONFIG + "restDeliveryPoints/shop/restConsumers/hook", "{}");
         admin.json("PUT", CONFIG + "restDeliveryPoints/shop/queueBindings/orders%2Feu", "{}");
-        admin.json("PUT", CONFIG + "replayLogs/all", "{'ingressEnabled':false,'egressEnabled':false,'maxSpoolUsage':0}");
+        admin.json(
+                "PUT", CONFIG + "replayLogs/all", "{'ingressEnabled':false,'egressEnabled':false,'maxSpoolUsage':0}");
         admin.json("PUT", CONFIG + "replayLogs/all/topicFilterSubscriptions/orders%2F%3E", "{}");
         createdDefinitions = definitions();
     }

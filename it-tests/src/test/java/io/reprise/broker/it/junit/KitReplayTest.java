@@ -5,19 +5,29 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
 import io.reprise.broker.model.vpn.Broker;
+import jakarta.jms.JMSContext;
 import java.time.Instant;
+import java.util.concurrent.FutureTask;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 class KitReplayTest extends KitFixture {
     @Test
-    void consumersCatchUpWithTheWaitingAndTheReplayedMessages() {
+    void theWaitEndsOnlyWhenTheReplayedMessageHasBeenConsumed() throws Exception {
         Instant start = broker.now();
         broker.sendToQueue("orders", "1");
         broker.startReplay("orders", start);
-        receiveInTransaction("1").commit();
+        FutureTask<Void> wait = new FutureTask<>(() -> broker.awaitCaughtUp("orders"), null);
+        Thread waiter = new Thread(wait);
 
-        broker.awaitCaughtUp("orders");
+        try (JMSContext consumer = receiveInTransaction("1")) {
+            waiter.start();
+            Awaitility.await().until(() -> wait.isDone() || waiter.getState() == Thread.State.TIMED_WAITING);
+            assertThat(wait).isNotDone();
+            consumer.commit();
+        }
 
+        wait.get();
         assertThat(poll()).isNull();
     }
 

@@ -3,6 +3,8 @@ package io.reprise.broker.web.management.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.topic.TopicName;
 import io.reprise.broker.web.HttpServer;
 import io.reprise.broker.web.TestResponse;
 import java.time.Duration;
@@ -67,6 +69,19 @@ class RestorePointsOverHttpTest {
                             .text())
                     .contains("This breaks restore point 'p'");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void aTrimNamesThePointsThatItBreaks(boolean dryRun) {
+        call("POST", POINTS, "{'restorePointName':'p','queueNames':['q']}");
+        server.engine().publish(Message.to(TopicName.of("t")).build());
+        server.engine().advance(Duration.ofSeconds(1));
+        String trim = "SEMP/v2/action/msgVpns/default/replayLogs/all/trimLoggedMsgs";
+
+        assertThat(call("PUT", trim, "{'olderThanTime':'-PT0S','dryRun':" + dryRun + "}")
+                        .text())
+                .contains("This breaks restore point 'p'");
     }
 
     @Test
