@@ -35,9 +35,19 @@ final class HeldLogins {
     private final Map<PasswordLogin, Entry> entries = new LinkedHashMap<>();
 
     interface Realm {
-        /** Returns the login's user as of now; empty if the login would be refused. Blocks. */
-        Optional<User> currentUser(PasswordLogin login) throws RealmUnavailableException;
+        /**
+         * Looks the login's user up. Blocks.
+         *
+         * @param dispensable the realms without which the user was found before. An outage of another one must not look like a change
+         */
+        Answer check(PasswordLogin login, Set<String> dispensable) throws RealmUnavailableException;
     }
+
+    /**
+     * @param user empty if the login would be refused
+     * @param skipped see {@link SkippedRealms}
+     */
+    record Answer(Optional<User> user, Set<String> skipped) {}
 
     interface Holder {
         /** Is told of a changed user, or of none. Returns whether it goes on as that user. Must not block. */
@@ -49,6 +59,9 @@ final class HeldLogins {
 
         /** A new login is checked at once, because it may have come from {@link RecentLogins}. */
         Instant checked = Instant.MIN;
+
+        /** The realms without which this login was last confirmed. Used only by {@link #runOnce}. */
+        final Set<String> dispensable = new HashSet<>();
     }
 
     private static final class Hold {
@@ -106,21 +119,26 @@ final class HeldLogins {
     }
 
     void runOnce() {
-        for (PasswordLogin login : takeDue()) {
-            Optional<User> current;
+        for (Map.Entry<PasswordLogin, Entry> due : takeDue()) {
+            PasswordLogin login = due.getKey();
+            Set<String> dispensable = due.getValue().dispensable;
+            Answer answer;
             try {
-                current = realm.currentUser(login);
+                answer = realm.check(login, dispensable);
             } catch (RealmUnavailableException | RuntimeException unknown) {
                 failures.log("Open logins continue unchecked, because the security realm says " + unknown);
                 continue;
             }
-            if (!current.equals(Optional.of(login.user()))) {
-                holdsOf(login).forEach(hold -> report(hold, current));
+            if (answer.user().equals(Optional.of(login.user()))) {
+                dispensable.clear();
+                dispensable.addAll(answer.skipped());
+            } else {
+                holdsOf(login).forEach(hold -> report(hold, answer.user()));
             }
         }
     }
 
-    private synchronized List<PasswordLogin> takeDue() {
+    private synchronized List<Map.Entry<PasswordLogin, Entry>> takeDue() {
         Instant now = clock.instant();
         List<Map.Entry<PasswordLogin, Entry>> due = entries.entrySet().stream()
                 // The second condition covers a clock that was set back.
@@ -134,7 +152,7 @@ final class HeldLogins {
             entries.remove(each.getKey());
             entries.put(each.getKey(), each.getValue());
         }
-        return due.stream().map(Map.Entry::getKey).toList();
+        return due;
     }
 
     private synchronized List<Hold> holdsOf(PasswordLogin login) {

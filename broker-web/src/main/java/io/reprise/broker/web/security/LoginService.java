@@ -99,6 +99,13 @@ public final class LoginService {
         attemptOf(request).ifPresent(RecentLogins.Attempt::refused);
     }
 
+    /** Throws if the request's Basic credentials may have been refused because of an outage. */
+    public void requireRealm(HttpServletRequest request) {
+        if (attemptOf(request).isPresent()) {
+            basicCredentials(request).ifPresent(basic -> requireRealm(basic.username()));
+        }
+    }
+
     /** A request with a session has the session's user, whatever its header says. */
     private static Optional<RecentLogins.Attempt> attemptOf(HttpServletRequest request) {
         return Optional.ofNullable(
@@ -180,11 +187,15 @@ public final class LoginService {
         return check.held().watch(login, vpn);
     }
 
-    private static PasswordLogin basicLogin(HttpServletRequest request, User user) {
+    private static Optional<BasicCredentials> basicCredentials(HttpServletRequest request) {
         return Collections.list(request.getHeaders(Headers.AUTHORIZATION_STRING)).stream()
                 .map(BasicCredentials::in)
                 .filter(basic -> !basic.username().isEmpty())
-                .findFirst()
+                .findFirst();
+    }
+
+    private static PasswordLogin basicLogin(HttpServletRequest request, User user) {
+        return basicCredentials(request)
                 .map(basic -> new PasswordLogin(basic.username(), basic.password(), user))
                 // The user came from a session that has ended meanwhile.
                 .orElseThrow(() -> new BrokerException(ErrorCode.UNAUTHORIZED, "The session has ended."));
@@ -201,7 +212,7 @@ public final class LoginService {
         SecurityDomainCheck check = passwords;
         try {
             if (check != null) {
-                check.users().exists(username);
+                check.requireRealmOf(username);
             }
         } catch (RealmUnavailableException | RuntimeException fault) {
             throw unavailable(fault + ", caused by " + fault.getCause());

@@ -27,6 +27,7 @@ public final class SecurityDomainCredentials implements ServletContextListener {
 
     private volatile boolean stopped;
     private @Nullable ThreadPools pools;
+    private @Nullable SecurityDomainCheck passwords;
 
     @Override
     public void contextInitialized(ServletContextEvent event) {
@@ -40,6 +41,7 @@ public final class SecurityDomainCredentials implements ServletContextListener {
 
         LoginService logins = LoginService.of(event.getServletContext());
         SecurityDomainCheck check = logins.useDomain(domain);
+        passwords = check;
         new UserNameFilter(logins).register(event.getServletContext());
         WebThreads.Pools shared = WebThreads.of(event.getServletContext());
         register(check, logins, shared.timer());
@@ -78,6 +80,9 @@ public final class SecurityDomainCredentials implements ServletContextListener {
         stopped = true;
         if (pools != null) {
             pools.close();
+        }
+        if (passwords != null) {
+            passwords.close();
         }
     }
 }

@@ -52,6 +52,9 @@ record LoginHandler(LoginService logins, HttpHandler next) implements HttpHandle
             boolean admitted = exchange.getSecurityContext().isAuthenticated() || authenticate(exchange);
             if (!exchange.getSecurityContext().isAuthenticated()) {
                 logins.passwordRefused(request);
+                if (exchange.getStatusCode() == StatusCodes.UNAUTHORIZED) {
+                    logins.requireRealm(request);
+                }
             }
             return admitted;
         } finally {

@@ -283,6 +283,34 @@ class LdapIT {
     }
 
     @Test
+    @Order(Integer.MAX_VALUE - 2)
+    void outageBehindAFailoverRealmEndsNoSession() throws IOException {
+        broker.configure("""
+                /subsystem=elytron/failover-realm=guarded:add(delegate-realm=company, failover-realm=ApplicationRealm)
+                /subsystem=elytron/distributed-realm=all:write-attribute(name=realms, value=[ApplicationRealm, guarded])
+                /system-property=reprise.login.cacheSeconds:add(value=1)
+                reload
+                """);
+        broker.awaitReady("dora");
+        String credentials = "{'username':'till','password':'secret'}";
+        ApiResponse session = signIn(credentials);
+        directory.close();
+        try {
+            await().until(() -> Files.readString(LoginServer.log())
+                    .matches("(?s).*Open logins continue unchecked[^\n]*\\[company].*"));
+
+            assertThat(publish(session, "open")).isEqualTo(200);
+            assertThat(signIn(credentials).status()).isEqualTo(503);
+            assertThat(publish("TiLL", "open")).isEqualTo(503);
+            assertThat(as("bob", "wrong").get("health").status()).isEqualTo(401);
+        } finally {
+            directory.start();
+        }
+        await().until(() -> signIn(credentials).status() == 200);
+        assertThat(publish(session, "open")).isEqualTo(200);
+    }
+
+    @Test
     @Order(Integer.MAX_VALUE - 1)
     void withTheManualsSetUpEverySpellingAndAliasIsTheSameUser() throws Exception {
         broker.configure(
