@@ -84,7 +84,7 @@ public final class ImportWarnings {
                 && change.collection().equals(ObjectKind.CLIENT_USERNAME.collection())) {
             add(
                     "client username '" + change.name() + "'",
-                    "Deleting it also ends a revocation and its ACL profile, if the user's role gives access to the VPN.");
+                    "If a role gives the user access to the VPN, the ACL profile default then applies. Disable it to shut the user out.");
         }
         if (change.action() == PlannedAction.CREATE) {
             boolean isFilter = List.of(DefinitionNames.SUBSCRIPTIONS, DefinitionNames.TOPIC_FILTERS)

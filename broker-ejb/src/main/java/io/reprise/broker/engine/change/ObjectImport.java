@@ -1,5 +1,6 @@
 package io.reprise.broker.engine.change;
 
+import io.reprise.broker.model.access.ClientUsernameAttributes;
 import io.reprise.broker.engine.change.ImportPlanBuilder.ChangeTarget;
 import io.reprise.broker.engine.object.ObjectReferences;
 import io.reprise.broker.model.definition.AttributeChange;
@@ -17,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Imports a VPN's named configuration objects of all kinds. Built-in objects are never deleted. */
+/** Imports a VPN's named configuration objects of all kinds. Built-in objects and revocations are never deleted. */
 final class ObjectImport {
     private static final String NOT_SHOWN = "(not shown)";
 
@@ -42,16 +43,16 @@ final class ObjectImport {
         if (options.prune()) {
             Set<ObjectName> names = new HashSet<>();
             imported.objects().forEach(object -> names.add(object.name()));
-            objectsToPrune(names).forEach(this::delete);
+            objectsToPrune(names).forEach(this::prune);
         }
     }
 
-    private List<ObjectName> objectsToPrune(Set<ObjectName> names) {
-        List<ObjectName> toPrune = new ArrayList<>();
+    private List<ObjectView> objectsToPrune(Set<ObjectName> names) {
+        List<ObjectView> toPrune = new ArrayList<>();
         for (ObjectKind kind : ObjectKind.values()) {
             for (ObjectView object : draft.directory().objects().of(kind)) {
                 if (!names.contains(object.name()) && !ObjectReferences.isBuiltIn(object.name())) {
-                    toPrune.add(object.name());
+                    toPrune.add(object);
                 }
             }
         }
@@ -60,6 +61,30 @@ final class ObjectImport {
 
     private static ChangeTarget changeTarget(ObjectName name) {
         return new ChangeTarget(name.kind().collection(), name.parent(), name.name(), name.label());
+    }
+
+    private void prune(ObjectView object) {
+        if (object.name().kind() == ObjectKind.CLIENT_USERNAME
+                && !object.values().get(ClientUsernameAttributes.ENABLED)) {
+            keepRevocation(object);
+        } else {
+            delete(object.name());
+        }
+    }
+
+    /**
+     * Without a client username, a revoked user would get in again through a role or an open VPN. It loses its other settings, because its ACL
+     * profile may be pruned too.
+     */
+    private void keepRevocation(ObjectView username) {
+        AttributeValues bare =
+                username.values().declaration().defaults().with(ClientUsernameAttributes.ENABLED, false);
+        List<AttributeChange> reset = differences(username.values(), bare);
+        planBuilder.addChange(
+                changeTarget(username.name()), reset.isEmpty() ? PlannedAction.KEEP : PlannedAction.CHANGE, reset, 0);
+        if (!reset.isEmpty()) {
+            planBuilder.tryStep(() -> steps.change(username.name(), bare, -1));
+        }
     }
 
     /** The object may already have been deleted with its parent. */

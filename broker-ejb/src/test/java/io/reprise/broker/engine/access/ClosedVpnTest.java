@@ -2,6 +2,9 @@ package io.reprise.broker.engine.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.definition.ImportPlan;
+import io.reprise.broker.model.definition.PlannedAction;
+import io.reprise.broker.model.definition.PlannedChange;
 import io.reprise.broker.engine.fixture.Acl;
 import io.reprise.broker.engine.fixture.DefinitionTexts;
 import io.reprise.broker.engine.fixture.InMemoryBroker;
@@ -80,6 +83,29 @@ class ClosedVpnTest {
 
             assertThat(isDenied(till.vpn())).isTrue();
             Acl.assertDenied(() -> Acl.bind(till, "orders"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, default, KEEP", "true, tills, CHANGE", "false, default, KEEP"})
+    void pruningDoesNotLetARevokedUserInAgain(boolean closed, String profile, PlannedAction planned) {
+        try (TestVpn broker = TestVpn.start()) {
+            String revoked = ",'aclProfiles':[{'aclProfileName':'tills'}],"
+                    + "'clientUsernames':[{'clientUsername':'till','enabled':false,'aclProfileName':'" + profile + "'}]";
+            broker.definitions().importDocument(DefinitionTexts.ofDefault(revoked), DefinitionTexts.REPLACE);
+            ClientIdentity withRole = new ClientIdentity("till", ADDRESS, false, false, List.of(), false, closed);
+
+            ImportPlan plan = broker.definitions()
+                    .importDocument(DefinitionTexts.ofDefault(",'closed':" + closed), DefinitionTexts.PRUNE);
+
+            assertThat(plan.applied()).isTrue();
+            Acl.assertDenied(() -> broker.connect(withRole));
+            assertThat(plan.changes())
+                    .filteredOn(change -> change.name().startsWith("till"))
+                    .extracting(PlannedChange::action)
+                    .containsExactlyInAnyOrder(PlannedAction.DELETE, planned);
+            broker.administration.objects().delete(TILL, -1);
+            assertThat(isDenied(broker.connect(withRole).vpn())).isFalse();
         }
     }
 

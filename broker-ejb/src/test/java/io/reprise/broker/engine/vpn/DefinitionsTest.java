@@ -128,6 +128,7 @@ class DefinitionsTest {
                 ObjectKind.CLIENT_USERNAME
                         .attributes()
                         .defaults()
+                        .with(ClientUsernameAttributes.ENABLED, true)
                         .with(ClientUsernameAttributes.ACL_PROFILE, "sensors"));
         objects.change(DEFAULT_PROFILE, profile.with(AclProfileAttributes.PUBLISH, DefaultAction.ALLOW), -1);
     }

@@ -85,8 +85,8 @@ class ImportConsequencesTest {
     }
 
     @Test
-    void warnsThatPruningAClientUsernameEndsItsRevocation() {
-        merge("'clientUsernames':[{'clientUsername':'payroll','enabled':false}]");
+    void warnsThatPruningAClientUsernameMayLeaveItsUserIn() {
+        merge("'clientUsernames':[{'clientUsername':'payroll','enabled':true}]");
         byte[] without = "{\"definitionsVersion\":2,\"msgVpns\":[{\"msgVpnName\":\"default\"}]}"
                 .getBytes(StandardCharsets.UTF_8);
 
@@ -95,7 +95,7 @@ class ImportConsequencesTest {
                         DefinitionsReader.read(without, "test"),
                         new ImportOptions(true, true, false, OnConflict.MERGE, Optional.empty()));
 
-        assertThat(plan.warnings()).singleElement().asString().contains("'payroll'", "ends a revocation");
+        assertThat(plan.warnings()).singleElement().asString().contains("'payroll'", "Disable it");
     }
 
     @Test

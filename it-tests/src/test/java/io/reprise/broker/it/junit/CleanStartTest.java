@@ -2,6 +2,8 @@ package io.reprise.broker.it.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.reprise.broker.model.object.ObjectName;
+import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.it.junit.driver.BrokerDriver;
 import io.reprise.broker.model.management.VpnSettings;
 import io.reprise.broker.model.vpn.Broker;
@@ -28,6 +30,12 @@ class CleanStartTest extends KitFixture {
         assertThat(broker.snapshot("prices/later")).isEmpty();
 
         broker.createQueue("extra", "prices/>");
+        // Fails if it is still there.
+        api.administration("default")
+                .objects()
+                .create(
+                        ObjectName.of(ObjectKind.CLIENT_USERNAME, "revoked"),
+                        ObjectKind.CLIENT_USERNAME.attributes().defaults());
         api.createVpn(VpnName.of("other"), VpnSettings.DEFAULTS);
         context.createProducer()
                 .setProperty("_AMQ_DUPL_ID", "a")

@@ -25,7 +25,7 @@ class DefinitionsIT extends ManagementSuite {
                     + "'replayLogs':[{'replayLogName':'log','ingressEnabled':true,'maxSpoolUsage':10,"
                     + "'topicFilterSubscriptions':[{'topicFilterSubscription':'!a/b'}]}],"
                     + "'aclProfiles':[{'aclProfileName':'p','publishTopicExceptions':[{'publishTopicException':'s/>'}]}],"
-                    + "'clientUsernames':[{'clientUsername':'u','aclProfileName':'p'}]}]}";
+                    + "'clientUsernames':[{'clientUsername':'u','aclProfileName':'p','enabled':true}]}]}";
 
     @AfterEach
     void deleteTheVpn() {

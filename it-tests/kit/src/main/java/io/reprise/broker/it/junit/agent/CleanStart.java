@@ -1,5 +1,11 @@
 package io.reprise.broker.it.junit.agent;
 
+import io.reprise.broker.model.access.ClientIdentity;
+import io.reprise.broker.model.definition.ObjectDefinition;
+import io.reprise.broker.model.object.ObjectName;
+import io.reprise.broker.model.object.ObjectKind;
+import io.reprise.broker.model.object.ObjectView;
+import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.it.junit.driver.Polling;
 import io.reprise.broker.model.definition.DefinitionProblem;
 import io.reprise.broker.model.definition.Definitions;
@@ -110,7 +116,18 @@ final class CleanStart {
         Set<String> kept = wanted.vpns().stream().map(VpnDefinition::name).collect(Collectors.toSet());
         broker.vpnNames().stream().filter(name -> !kept.contains(name)).forEach(this::deleteVpn);
         apply(new DefinitionsDocument(wanted, List.of()), RESTORE, "the configuration from before the test");
+        wanted.vpns().forEach(this::deleteRevocations);
         control.forget();
+    }
+
+    /** Pruning keeps the client usernames that a test has disabled. */
+    private void deleteRevocations(VpnDefinition wanted) {
+        Set<ObjectName> kept = wanted.objects().stream().map(ObjectDefinition::name).collect(Collectors.toSet());
+        VpnObjects objects = broker.administration(wanted.name()).objects();
+        objects.page(ObjectKind.CLIENT_USERNAME, "", "", objects.count(ObjectKind.CLIENT_USERNAME, "")).stream()
+                .map(ObjectView::name)
+                .filter(name -> !kept.contains(name) && !name.name().equals(ClientIdentity.DEFAULT_USERNAME))
+                .forEach(name -> objects.delete(name, -1));
     }
 
     private void deleteVpn(String name) {
