@@ -236,17 +236,13 @@ public final class ActivationParser {
         if (from.isPresent() && rawProperties.text(REPLAY_ID).isEmpty()) {
             rawProperties.addConflict(REPLAY_FROM, REPLAY_ID, "a replay needs an id so that it runs only once");
         }
-        if (from.isEmpty() && id.isPresent()) {
-            rawProperties.addConflict(REPLAY_ID, REPLAY_FROM, "no replay is requested");
-        }
-        if (from.isEmpty() && rawProperties.text(REPLAY_ACCEPT_GAP).isPresent()) {
-            rawProperties.addConflict(REPLAY_ACCEPT_GAP, REPLAY_FROM, "no replay is requested");
+        for (ActivationProperty option : List.of(REPLAY_ID, REPLAY_ACCEPT_GAP, REPLAY_KEEP_BACKLOG)) {
+            if (from.isEmpty() && rawProperties.text(option).isPresent()) {
+                rawProperties.addConflict(option, REPLAY_FROM, "no replay is requested");
+            }
         }
         boolean acceptGap = rawProperties.flag(REPLAY_ACCEPT_GAP);
         Optional<Boolean> keepBacklog = rawProperties.flagIfSet(REPLAY_KEEP_BACKLOG);
-        if (from.isEmpty() && keepBacklog.isPresent()) {
-            rawProperties.addConflict(REPLAY_KEEP_BACKLOG, REPLAY_FROM, "no replay is requested");
-        }
         return from.flatMap(text -> location.flatMap(found ->
                 id.map(name -> new ReplayOptions(text, found, name, acceptGap, ReplayOptions.backlog(keepBacklog)))));
     }
