@@ -101,6 +101,13 @@ class ExistingMariaDbTest {
         assertThatThrownBy(existing(url)::localPort).hasMessageContaining("on this machine");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"sslMode=trust", "a=1&sslmode=trust", "useSsl=true"})
+    void localServerIsReachedWithoutTlsUnlessTheUrlChooses(String options) {
+        assertThat(existing("mariadb://localhost/").jdbcUrl("x", "")).endsWith("/x?sslMode=disable");
+        assertThat(existing("mariadb://localhost/?" + options).jdbcUrl("x", "")).endsWith("/x?" + options);
+    }
+
     @Test
     void optionsOfTheUrlReplaceTheDefaults() {
         assertThat(existing("mysql://db.invalid:1?b=3&c=4").jdbcUrl("x", "a=1&b=2"))

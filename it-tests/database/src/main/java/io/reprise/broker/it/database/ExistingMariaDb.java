@@ -88,7 +88,8 @@ public final class ExistingMariaDb {
      */
     public String jdbcUrl(String name, String defaultOptions) {
         Map<String, String> all = new LinkedHashMap<>();
-        String tls = LOCAL_SERVER.matcher(server).matches() ? EmbeddedMariaDb.WITHOUT_TLS : "";
+        boolean choosesTls = options.matches("(?i)(.*&)?(sslMode|useSsl)\\b.*");
+        String tls = LOCAL_SERVER.matcher(server).matches() && !choosesTls ? EmbeddedMariaDb.WITHOUT_TLS : "";
         for (String option : String.join("&", defaultOptions, tls, options).split("&", -1)) {
             all.put(option.split("=", 2)[0], option);
         }
