@@ -4,6 +4,7 @@ import static io.reprise.broker.engine.fixture.Consumers.takeNow;
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static io.reprise.broker.model.endpoint.EndpointKind.TOPIC_ENDPOINT;
 
+import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.room.VpnUsage;
 import io.reprise.broker.engine.vpn.TestVpn;
@@ -69,7 +70,10 @@ final class ReserveSteps {
         }
     }
 
-    /** Overfills a new durable subscription and then an MQTT session's queue, and deletes each. Neither may miss a confirmed message unnoticed. */
+    /**
+     * Overfills a new durable subscription and then an MQTT session's queue, and deletes each. Neither may miss a confirmed message unnoticed,
+     * and the session must end instead of failing a send.
+     */
     record FillSubscription() implements Step {
         private static final String TOPIC = "offline";
         private static final String SESSION =
@@ -93,7 +97,19 @@ final class ReserveSteps {
             VpnSpi vpn = world.connect(0, false).vpn();
             Message message = TestVpn.message(TOPIC, "x".repeat(3_000));
             int confirmed = 0;
-            while (confirmed < SENDS && vpn.commit(WorkUnit.publishing(message)) instanceof Stored) {
+            while (confirmed < SENDS) {
+                CommitOutcome outcome = vpn.commit(WorkUnit.publishing(message));
+                Violation.check(
+                        !(name.equals(SESSION)
+                                && outcome instanceof Rejected rejected
+                                && rejected.code() == ErrorCode.QUEUE_QUOTA_EXCEEDED),
+                        "publisher stopped",
+                        "the full queue %s caused %s",
+                        name,
+                        outcome);
+                if (!(outcome instanceof Stored)) {
+                    break;
+                }
                 confirmed++;
             }
             world.awaitEngine();
