@@ -1,8 +1,8 @@
 package io.reprise.broker.engine.change;
 
-import io.reprise.broker.model.access.ClientUsernameAttributes;
 import io.reprise.broker.engine.change.ImportPlanBuilder.ChangeTarget;
 import io.reprise.broker.engine.object.ObjectReferences;
+import io.reprise.broker.model.access.ClientUsernameAttributes;
 import io.reprise.broker.model.definition.AttributeChange;
 import io.reprise.broker.model.definition.ImportOptions;
 import io.reprise.broker.model.definition.ObjectDefinition;
@@ -77,8 +77,7 @@ final class ObjectImport {
      * profile may be pruned too.
      */
     private void keepRevocation(ObjectView username) {
-        AttributeValues bare =
-                username.values().declaration().defaults().with(ClientUsernameAttributes.ENABLED, false);
+        AttributeValues bare = username.values().declaration().defaults().with(ClientUsernameAttributes.ENABLED, false);
         List<AttributeChange> reset = differences(username.values(), bare);
         planBuilder.addChange(
                 changeTarget(username.name()), reset.isEmpty() ? PlannedAction.KEEP : PlannedAction.CHANGE, reset, 0);

@@ -2,9 +2,6 @@ package io.reprise.broker.engine.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.model.definition.ImportPlan;
-import io.reprise.broker.model.definition.PlannedAction;
-import io.reprise.broker.model.definition.PlannedChange;
 import io.reprise.broker.engine.fixture.Acl;
 import io.reprise.broker.engine.fixture.DefinitionTexts;
 import io.reprise.broker.engine.fixture.InMemoryBroker;
@@ -14,7 +11,10 @@ import io.reprise.broker.engine.store.SettingsJson;
 import io.reprise.broker.engine.vpn.TestVpn;
 import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.definition.ImportOptions;
+import io.reprise.broker.model.definition.ImportPlan;
 import io.reprise.broker.model.definition.OnConflict;
+import io.reprise.broker.model.definition.PlannedAction;
+import io.reprise.broker.model.definition.PlannedChange;
 import io.reprise.broker.model.endpoint.Permission;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.management.VpnAttributes;
@@ -91,7 +91,8 @@ class ClosedVpnTest {
     void pruningDoesNotLetARevokedUserInAgain(boolean closed, String profile, PlannedAction planned) {
         try (TestVpn broker = TestVpn.start()) {
             String revoked = ",'aclProfiles':[{'aclProfileName':'tills'}],"
-                    + "'clientUsernames':[{'clientUsername':'till','enabled':false,'aclProfileName':'" + profile + "'}]";
+                    + "'clientUsernames':[{'clientUsername':'till','enabled':false,'aclProfileName':'" + profile
+                    + "'}]";
             broker.definitions().importDocument(DefinitionTexts.ofDefault(revoked), DefinitionTexts.REPLACE);
             ClientIdentity withRole = new ClientIdentity("till", ADDRESS, false, false, List.of(), false, closed);
 

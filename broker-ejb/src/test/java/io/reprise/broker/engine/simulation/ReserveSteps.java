@@ -4,7 +4,6 @@ import static io.reprise.broker.engine.fixture.Consumers.takeNow;
 import static io.reprise.broker.model.endpoint.EndpointKind.QUEUE;
 import static io.reprise.broker.model.endpoint.EndpointKind.TOPIC_ENDPOINT;
 
-import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.engine.room.VpnUsage;
 import io.reprise.broker.engine.vpn.TestVpn;
@@ -15,6 +14,7 @@ import io.reprise.broker.model.endpoint.EndpointName;
 import io.reprise.broker.model.endpoint.EndpointSettings;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.message.Message;
+import io.reprise.broker.model.publish.CommitOutcome;
 import io.reprise.broker.model.publish.CommitOutcome.Rejected;
 import io.reprise.broker.model.publish.CommitOutcome.Stored;
 import io.reprise.broker.model.publish.WorkUnit;

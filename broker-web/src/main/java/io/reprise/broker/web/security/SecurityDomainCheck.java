@@ -1,6 +1,5 @@
 package io.reprise.broker.web.security;
 
-import java.util.Set;
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.SafeLogger;
@@ -8,6 +7,7 @@ import io.reprise.broker.model.spi.access.AccountCheck;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.Set;
 import org.wildfly.security.auth.server.RealmUnavailableException;
 import org.wildfly.security.auth.server.SecurityDomain;
 import org.wildfly.security.auth.server.SecurityIdentity;
@@ -59,10 +59,10 @@ final class SecurityDomainCheck implements AccountCheck, AutoCloseable {
             }
         }
         return found.map(user -> new Account(
-                        user.identity(vpnName),
-                        user.roles(),
-                        user.checkClient(vpnName),
-                        held.watch(new PasswordLogin(username, password, user), vpnName)));
+                user.identity(vpnName),
+                user.roles(),
+                user.checkClient(vpnName),
+                held.watch(new PasswordLogin(username, password, user), vpnName)));
     }
 
     /** Throws if a user's refusal may be due to an outage, also behind a realm that hides it. */
@@ -82,7 +82,8 @@ final class SecurityDomainCheck implements AccountCheck, AutoCloseable {
     private HeldLogins.Answer checkAgain(PasswordLogin login, Set<String> dispensable)
             throws RealmUnavailableException {
         return skippedRealms.watch(skipped -> {
-            if (users.attributesOf(login.username()).equals(Optional.of(login.user().attributes()))) {
+            if (users.attributesOf(login.username())
+                    .equals(Optional.of(login.user().attributes()))) {
                 return new HeldLogins.Answer(Optional.of(login.user()), skipped);
             }
             // A fallback realm may have another password for the name, and would count a failure.

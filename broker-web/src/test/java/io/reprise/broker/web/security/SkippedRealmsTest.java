@@ -58,7 +58,8 @@ class SkippedRealmsTest {
     private static void reportOutage() {
         SecurityDomain current = SecurityDomain.getCurrent();
         if (current != null) {
-            current.handleSecurityEvent(new SecurityRealmUnavailableEvent(current.getCurrentSecurityIdentity(), "ldap"));
+            current.handleSecurityEvent(
+                    new SecurityRealmUnavailableEvent(current.getCurrentSecurityIdentity(), "ldap"));
         }
     }
 

@@ -2,10 +2,10 @@ package io.reprise.broker.it.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.reprise.broker.model.object.ObjectName;
-import io.reprise.broker.model.object.ObjectKind;
 import io.reprise.broker.it.junit.driver.BrokerDriver;
 import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.object.ObjectKind;
+import io.reprise.broker.model.object.ObjectName;
 import io.reprise.broker.model.vpn.Broker;
 import io.reprise.broker.model.vpn.VpnName;
 import jakarta.jms.Topic;

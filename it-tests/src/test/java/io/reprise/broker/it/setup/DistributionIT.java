@@ -51,6 +51,8 @@ class DistributionIT {
                     .contains("a message was stored")
                     .doesNotContain("Pending");
             assertThat(server.nodeIdentifier()).containsPattern("jboss.tx.node.id:\\p{XDigit}{16}}");
+            assertThat(server.configuration())
+                    .anyMatch(line -> line.contains("${RecoveryEnvironmentBean.periodicRecoveryPeriod:10}"));
             assertThat(archive.install(server, empty).output()).contains("is set up with the database");
 
             server.start("");
@@ -64,7 +66,7 @@ class DistributionIT {
             Cli cli = Cli.at(ShippedServer.HTTP_URI, Installation.USER, Installation.PASSWORD);
             assertThat(cli.run("status").ok())
                     .contains("Format level 7")
-                    .doesNotContain("Artemis", "upgrade-unfinished", "default-node-identifier", "slow-xa-recovery");
+                    .doesNotContain("Artemis", "upgrade-unfinished", "default-node-identifier");
             assertThat(cli.run("upgrade finalize").ok()).contains("already at format level 7");
             cli.run("log create all").ok();
             assertThat(succeeded(archive.install(server, missing))).contains("a message was stored");

@@ -1,16 +1,12 @@
 package io.reprise.broker.it.junit.agent;
 
-import io.reprise.broker.model.access.ClientIdentity;
-import io.reprise.broker.model.definition.ObjectDefinition;
-import io.reprise.broker.model.object.ObjectName;
-import io.reprise.broker.model.object.ObjectKind;
-import io.reprise.broker.model.object.ObjectView;
-import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.it.junit.driver.Polling;
+import io.reprise.broker.model.access.ClientIdentity;
 import io.reprise.broker.model.definition.DefinitionProblem;
 import io.reprise.broker.model.definition.Definitions;
 import io.reprise.broker.model.definition.DefinitionsDocument;
 import io.reprise.broker.model.definition.ImportOptions;
+import io.reprise.broker.model.definition.ObjectDefinition;
 import io.reprise.broker.model.definition.OnConflict;
 import io.reprise.broker.model.definition.VpnDefinition;
 import io.reprise.broker.model.error.BrokerException;
@@ -19,6 +15,10 @@ import io.reprise.broker.model.live.SnapshotView;
 import io.reprise.broker.model.management.ReplayLogAdministration;
 import io.reprise.broker.model.management.VpnAttributes;
 import io.reprise.broker.model.management.VpnSettings;
+import io.reprise.broker.model.object.ObjectKind;
+import io.reprise.broker.model.object.ObjectName;
+import io.reprise.broker.model.object.ObjectView;
+import io.reprise.broker.model.object.VpnObjects;
 import io.reprise.broker.model.replay.Recoveries;
 import io.reprise.broker.model.replay.RestorePoints;
 import io.reprise.broker.model.spi.AdministrationSpi;
@@ -122,7 +122,8 @@ final class CleanStart {
 
     /** Pruning keeps the client usernames that a test has disabled. */
     private void deleteRevocations(VpnDefinition wanted) {
-        Set<ObjectName> kept = wanted.objects().stream().map(ObjectDefinition::name).collect(Collectors.toSet());
+        Set<ObjectName> kept =
+                wanted.objects().stream().map(ObjectDefinition::name).collect(Collectors.toSet());
         VpnObjects objects = broker.administration(wanted.name()).objects();
         objects.page(ObjectKind.CLIENT_USERNAME, "", "", objects.count(ObjectKind.CLIENT_USERNAME, "")).stream()
                 .map(ObjectView::name)
