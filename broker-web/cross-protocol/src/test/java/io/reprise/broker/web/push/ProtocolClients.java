@@ -69,6 +69,9 @@ import org.jspecify.annotations.Nullable;
 final class ProtocolClients implements AutoCloseable {
     static final String TOPIC = "t";
 
+    /** By default, Qpid JMS leaves a frame of 128 KiB or more, such as a long selector's, unsent until its next heartbeat. */
+    private static final String FLUSH_LONG_FRAMES = "amqp.maxWriteBytesBeforeFlush=2000000";
+
     final InMemoryBroker broker = InMemoryBroker.start();
     private final WireServer listeners =
             WireProtocols.start(broker.broker(), WireSettings.read(Map.of()), WireHost.plain(Thread::new));
@@ -129,7 +132,7 @@ final class ProtocolClients implements AutoCloseable {
         ConnectionFactory factory = switch (client) {
             case AMQP, AMQP_DATA ->
                 new JmsConnectionFactory(
-                        "amqp://127.0.0.1:" + listeners.port(Protocol.AMQP) + "?transport.useEpoll=false");
+                        "amqp://127.0.0.1:" + listeners.port(Protocol.AMQP) + "?transport.useEpoll=false&" + FLUSH_LONG_FRAMES);
             case CORE ->
                 new ActiveMQConnectionFactory(
                         "tcp://127.0.0.1:" + listeners.port(Protocol.CORE) + "?useEpoll=false&useKQueue=false");
