@@ -131,8 +131,8 @@ final class ProtocolClients implements AutoCloseable {
     JMSContext jms(Client client) {
         ConnectionFactory factory = switch (client) {
             case AMQP, AMQP_DATA ->
-                new JmsConnectionFactory(
-                        "amqp://127.0.0.1:" + listeners.port(Protocol.AMQP) + "?transport.useEpoll=false&" + FLUSH_LONG_FRAMES);
+                new JmsConnectionFactory("amqp://127.0.0.1:" + listeners.port(Protocol.AMQP)
+                        + "?transport.useEpoll=false&" + FLUSH_LONG_FRAMES);
             case CORE ->
                 new ActiveMQConnectionFactory(
                         "tcp://127.0.0.1:" + listeners.port(Protocol.CORE) + "?useEpoll=false&useKQueue=false");
