@@ -67,6 +67,7 @@
     <!-- The bundled codec and the client of the tests. WildFly keeps its own Artemis -->
     <version.artemis>2.57.0</version.artemis>
     <version.jboss.dmr>1.7.0.Final</version.jboss.dmr>
+    <version.commons-io>2.22.0</version.commons-io>
     <version.jandex>3.6.1</version.jandex>
     <version.picocli>4.7.7</version.picocli>
     <version.slf4j>2.0.20</version.slf4j>

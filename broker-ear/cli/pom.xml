@@ -28,6 +28,12 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+      <version>${version.commons-io}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>io.smallrye</groupId>
       <artifactId>jandex</artifactId>
       <version>${version.jandex}</version>
@@ -113,6 +119,7 @@
                   </sequential>
                 </macrodef>
                 <library group="io.reprise.broker" name="broker-model"/>
+                <library group="commons-io" name="commons-io"/>
                 <library group="io.smallrye" name="jandex"/>
                 <library group="org.jboss" name="jboss-dmr"/>
                 <library group="org.jboss.logging" name="jboss-logging"/>
