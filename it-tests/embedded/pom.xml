@@ -23,6 +23,13 @@
       <groupId>io.reprise.broker</groupId>
       <artifactId>broker-ejb</artifactId>
       <type>ejb</type>
+      <!-- Only a compiler reads these annotations of Caffeine -->
+      <exclusions>
+        <exclusion>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>error_prone_annotations</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.reprise.broker</groupId>
