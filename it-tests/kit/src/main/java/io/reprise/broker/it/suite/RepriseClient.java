@@ -169,10 +169,12 @@ public final class RepriseClient {
         configure("DELETE", queuePath(queue) + "/subscriptions/" + urlEncode(filter), Map.of());
     }
 
-    /** Creates the VPN's replay log. The attributes use their SEMP names. */
+    /** Creates the VPN's replay log, with ingress and egress enabled. The attributes use their SEMP names. */
     public void createReplayLog(String log, Map<String, Object> attributes) {
         ModelNode body = new ModelNode();
         body.get("replayLogName").set(log);
+        body.get("ingressEnabled").set(true);
+        body.get("egressEnabled").set(true);
         attributes.forEach((name, value) -> body.get(name).set(modelValue(value)));
         call("POST", "SEMP/v2/config/msgVpns/" + vpn + "/replayLogs", body);
     }
