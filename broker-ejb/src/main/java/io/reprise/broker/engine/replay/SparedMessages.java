@@ -2,9 +2,9 @@ package io.reprise.broker.engine.replay;
 
 import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
+import io.reprise.broker.model.message.Sha256;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -64,12 +64,7 @@ record SparedMessages(long firstMsgId, long lastMsgId, String digest) {
     }
 
     private static String digest(Roaring64Bitmap msgIds, long firstMsgId, long lastMsgId) {
-        MessageDigest sha;
-        try {
-            sha = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        MessageDigest sha = Sha256.newDigest();
         ByteBuffer bytes = ByteBuffer.allocate(Long.BYTES);
         for (PeekableLongIterator ids = msgIds.getLongIterator(); ids.hasNext(); ) {
             long msgId = ids.next();

@@ -12,8 +12,13 @@ public final class Sha256 {
     private Sha256() {}
 
     public static byte[] of(byte[] input) {
+        return newDigest().digest(input);
+    }
+
+    /** For input that comes in pieces. */
+    public static MessageDigest newDigest() {
         try {
-            return MessageDigest.getInstance("SHA-256").digest(input);
+            return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("Every Java platform has SHA-256", e);
         }
