@@ -6,7 +6,7 @@
 
   <groupId>io.reprise.broker</groupId>
   <artifactId>reprise</artifactId>
-  <version>2.0.0-SNAPSHOT</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>Reprise</name>
   <description>A message broker inside a Jakarta EE server: replay, snapshots, exact redelivery.</description>
@@ -42,7 +42,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- The date of every entry in an archive, so that builds are reproducible. .ci/set-version updates it -->
-    <project.build.outputTimestamp>2027-01-09T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-10T00:00:00Z</project.build.outputTimestamp>
     <!-- The server and what it brings (scope provided in the EAR) -->
     <version.wildfly>39.0.1.Final</version.wildfly>
     <version.jakartaee>10.0.0</version.jakartaee>

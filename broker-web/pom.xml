@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.reprise.broker</groupId>
     <artifactId>reprise</artifactId>
-    <version>2.0.0-SNAPSHOT</version>
+    <version>2.0.0</version>
   </parent>
 
   <artifactId>broker-web</artifactId>

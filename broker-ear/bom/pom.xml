@@ -7,7 +7,7 @@
   <!-- No parent, because a project that imports this BOM would also get the parent's versions and scopes of other libraries -->
   <groupId>io.reprise.broker</groupId>
   <artifactId>reprise-bom</artifactId>
-  <version>2.0.0-SNAPSHOT</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>Reprise :: reprise-bom</name>
   <description>The versions of Reprise's artifacts, to import into dependencyManagement.</description>

@@ -7,14 +7,14 @@
   <!-- The parent of a user's application. It has no parent, licence or description, because the application would inherit them -->
   <groupId>io.reprise.broker</groupId>
   <artifactId>reprise-application-parent</artifactId>
-  <version>2.0.0-SNAPSHOT</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
   <name>Reprise :: reprise-application-parent</name>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <reprise.version>2.0.0-SNAPSHOT</reprise.version>
+    <reprise.version>2.0.0</reprise.version>
     <wildfly.version>39.0.1.Final</wildfly.version>
     <reprise.wildfly.home>${project.build.directory}/wildfly-${wildfly.version}</reprise.wildfly.home>
   </properties>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.reprise.broker</groupId>
     <artifactId>reprise-application-parent</artifactId>
-    <version>2.0.0-SNAPSHOT</version>
+    <version>2.0.0</version>
     <relativePath/>
   </parent>
 

@@ -9,7 +9,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <reprise.version>2.0.0-SNAPSHOT</reprise.version>
+    <reprise.version>2.0.0</reprise.version>
     <wildfly.version>39.0.1.Final</wildfly.version>
     <reprise.layer>reprise</reprise.layer>
   </properties>

@@ -8,7 +8,7 @@
   <display-name>Reprise resource adapter</display-name>
   <vendor-name>Reprise</vendor-name>
   <eis-type>Reprise</eis-type>
-  <resourceadapter-version>2.0.0-SNAPSHOT</resourceadapter-version>
+  <resourceadapter-version>2.0.0</resourceadapter-version>
   <resourceadapter>
     <resourceadapter-class>io.reprise.broker.ra.adapter.RepriseResourceAdapter</resourceadapter-class>
     <config-property>
