@@ -4,6 +4,7 @@ import io.reprise.broker.engine.endpoint.EndpointConfig;
 import io.reprise.broker.engine.fixture.TestClient;
 import io.reprise.broker.model.delivery.Delivery;
 import io.reprise.broker.model.endpoint.EndpointKind;
+import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.management.MessageState;
 import io.reprise.broker.model.management.MessageView;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
@@ -33,7 +34,14 @@ final class AuditedConsumers {
         TestClient caller = world.connect(request.node(), request.restricted());
         ConsumerFlow flow = caller.bind(request.toRequest(config.kind(), ""));
         EndpointLedger settings = new EndpointLedger(world.ledger, config.name(), config.settings(), List.of());
-        Client client = Client.open(request.slot(), new Binding(request, settings, caller.vpn(), flow, ""));
+        Client client;
+        try {
+            client = Client.open(request.slot(), new Binding(request, settings, caller.vpn(), flow, ""));
+        } catch (BrokerException refusal) {
+            // As the listeners do. An open flow would remain the active consumer of an exclusive endpoint.
+            flow.close();
+            throw refusal;
+        }
         endpoints.put(client, endpoint);
         world.clients.put(client.slot, client);
         client.addCredit(request.credit());

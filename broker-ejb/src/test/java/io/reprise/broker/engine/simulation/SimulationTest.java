@@ -180,6 +180,20 @@ class SimulationTest {
                 Trace.of(0, Trace.Mode.SINGLE, List.of(new SendThenRead(0, 3, reader), new FinalDrain())));
     }
 
+    @Test
+    void remoteConsumerThatADisabledVpnRefusedDoesNotHoldItsQueue() {
+        List<Step> steps = List.of(
+                new EndpointSteps.Create("a", EndpointSteps.Type.EXCLUSIVE, "t/>"),
+                AuditedClientSteps.Work.publishing(List.of(send(1))),
+                new Reconfigure(new Target.OfVpn(), Map.of("enabled", false)),
+                new AuditedClientSteps.Consume(
+                        new ConsumerSteps.Bind(0, "a", Client.Kind.REMOTE, Selection.ALL, 1, 0, false)),
+                new AuditedClientSteps.Consume(
+                        new ConsumerSteps.Bind(1, "a", Client.Kind.PUSHED, Selection.ALL, 1, 0, false)));
+
+        assertKeepsGuarantees(Trace.of(0, Trace.Mode.AUDITED_SINGLE, steps));
+    }
+
     /** The random traces rarely reject a message while its dead message queue is disabled. */
     @Test
     void messageThatABeanRejectsIsHeldUntilItCanBeDeadLettered() {
