@@ -99,6 +99,10 @@ abstract class Client {
         return arrivals.poll();
     }
 
+    final boolean hasLaterArrivalOf(Delivery delivery) {
+        return arrivals.stream().anyMatch(later -> later.msgId() == delivery.msgId() && later.replay() == 0);
+    }
+
     OpenDelivery hold(ExpectedCopy copy, Delivery delivery) {
         OpenDelivery taken = new OpenDelivery(this, copy, delivery);
         unsettledDeliveries.add(taken);

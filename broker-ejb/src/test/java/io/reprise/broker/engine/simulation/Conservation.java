@@ -188,6 +188,16 @@ final class Conservation {
                 deadLetter(copy);
             }
         }
+        missing.stream().filter(this::wasDeadLetteredBeforeListing).forEach(this::deadLetter);
+    }
+
+    /** The ledger learns a moved message's id from its listing, so only the dead message queue shows that a replay has reached it. */
+    private boolean wasDeadLetteredBeforeListing(ExpectedCopy copy) {
+        return copy.present
+                && copy.merged
+                && copy.msgId == 0
+                && copy.mayBeDeadLettered()
+                && copy.endpoint.possibleTargets(copy).stream().anyMatch(queue -> hasArrived(copy, queue, List.of()));
     }
 
     /** A moved message has a new id, and is recognised by its original id and its history. */
@@ -202,11 +212,17 @@ final class Conservation {
                         .equals(copy.firstOrigin);
     }
 
-    /** Ends the step's record of deliveries. An interrupted one that was not repeated is void if the broker lists its message as free. */
+    /**
+     * Whether a replay that failed later in this step has voided the delivery. It then followed the replay's order and not the restored
+     * backlog's, and it takes no room in the flow.
+     */
+    static boolean precededReplayFailure(Client client, ExpectedCopy copy, Delivery delivery) {
+        return copy.endpoint.interrupted.contains(copy)
+                && (copy.isListedAs(MessageState.FREE) || client.hasLaterArrivalOf(delivery));
+    }
+
+    /** Ends the step's record of deliveries. */
     static void endStep(EndpointLedger endpoint) {
-        endpoint.interrupted.stream()
-                .filter(copy -> copy.holder != null && copy.isListedAs(MessageState.FREE))
-                .forEach(ExpectedCopy::voidDelivery);
         endpoint.interrupted.clear();
         endpoint.withdrawn.clear();
     }

@@ -13,6 +13,7 @@ import io.reprise.broker.model.replay.ReplayBacklog;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Shrunk traces that showed faults in replays. The steps are written out, because a seed draws other ones whenever a setting is added. */
@@ -125,6 +126,43 @@ class ReplayRegressionTest {
                 new SendSteps.Publish(0, false, List.of(new Send(2, "t/0", 1, 4, 0, 0, 8, false, PERSISTENT, NONE))),
                 new ReplaySteps.DiscardAsPreviewed("a", 0, Selection.PROPERTY, 3),
                 new FinalDrain());
+    }
+
+    @Test
+    void deliveryJustBeforeAReplayFailsMayPrecedeTheRestoredBacklog() {
+        assertClean(
+                697481369,
+                Trace.Mode.SINGLE,
+                new EndpointSteps.Create("b", EndpointSteps.Type.DEFAULT, "t/>"),
+                new EndpointSteps.Create("c", EndpointSteps.Type.TOPIC_ENDPOINT, "t/0"),
+                new ConsumerSteps.Bind(0, "b", Client.Kind.REMOTE, Selection.ALL, 1, 0, false),
+                new ReplaySteps.ReplayFullLog(
+                        "c", IntStream.rangeClosed(8, 40).boxed().toList()),
+                new SendSteps.Publish(0, false, List.of(Send.plain(42, 100_000))),
+                new ReplaySteps.DiscardAsPreviewed("b", 1, Selection.ALL, 44),
+                new SendSteps.Publish(0, false, List.of(Send.plain(45, 100_000), Send.plain(46, 200_000))),
+                new ConsumerSteps.Credit(0, 5),
+                new FinalDrain());
+    }
+
+    @Test
+    void retriedMessageMayExpireAsSoonAsAReplayReachesIt() {
+        assertClean(
+                697481457,
+                Trace.Mode.SINGLE,
+                new EndpointSteps.Create("a", EndpointSteps.Type.SHARED, "t/>"),
+                new EndpointSteps.Configure("a", Map.of("defaultTtl", 1500, "expiryMsgQueue", Ledger.PARK)),
+                new SendSteps.Publish(0, false, plainSends(1, 8)),
+                new TimeSteps.Advance(2000, true),
+                new ReplaySteps.StartReplay("a", 60, 100, 1, Selection.ALL, ReplayBacklog.DISCARD),
+                new EndpointSteps.Retry(Ledger.PARK, 4),
+                new SendSteps.Publish(0, false, plainSends(9, 18)),
+                new ReplaySteps.StartReplay("a", 30, 70, 2, Selection.ALL, ReplayBacklog.IN_ORDER),
+                new FinalDrain());
+    }
+
+    private static List<Send> plainSends(int first, int last) {
+        return IntStream.rangeClosed(first, last).mapToObj(Send::plain).toList();
     }
 
     private static void assertClean(long seed, Trace.Mode mode, Step... steps) {

@@ -133,9 +133,13 @@ final class Simulation {
 
     private void record(Client client, Delivery delivery) {
         ExpectedCopy copy = Conservation.identify(client, delivery);
-        if (copy.present) {
+        boolean voided = Conservation.precededReplayFailure(client, copy, delivery);
+        if (copy.present && !voided) {
             invariants.forEach(invariant -> invariant.checkDelivery(world, client, copy, delivery));
         }
         client.hold(copy, delivery);
+        if (voided) {
+            copy.voidDelivery();
+        }
     }
 }
