@@ -6,6 +6,7 @@ import io.reprise.broker.model.error.BrokerException;
 import io.reprise.broker.model.error.ErrorCode;
 import io.reprise.broker.model.logging.RepeatedFailures;
 import io.reprise.broker.model.logging.SafeLogger;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -15,8 +16,10 @@ import java.util.function.Supplier;
 public final class FaultTolerantTask implements Runnable, BackgroundTask {
     private static final System.Logger LOG = SafeLogger.of(FaultTolerantTask.class);
 
-    /** A task may notice an outage a few runs before the ownership check does. */
+    /** A task may notice an outage a few runs before the ownership check does, and may still run while its VPN stops. */
     private static final int UNLOGGED_STORE_FAILURES = 10;
+
+    private static final Set<ErrorCode> UNAVAILABLE = Set.of(ErrorCode.DATABASE_UNAVAILABLE, ErrorCode.VPN_DOWN);
 
     private final String name;
     private final BackgroundTask task;
@@ -58,7 +61,7 @@ public final class FaultTolerantTask implements Runnable, BackgroundTask {
         } catch (StoreUnavailableException | FencedException | BrokerException e) {
             lastFailure = describe(e);
             boolean unavailable = e instanceof StoreUnavailableException
-                    || (e instanceof BrokerException refused && refused.code() == ErrorCode.DATABASE_UNAVAILABLE);
+                    || (e instanceof BrokerException refused && UNAVAILABLE.contains(refused.code()));
             if (!databaseFault.get().isEmpty()) {
                 storeFailures = 0;
             } else if (!unavailable || ++storeFailures > UNLOGGED_STORE_FAILURES) {

@@ -77,6 +77,16 @@ class FaultTolerantTaskTest {
     }
 
     @Test
+    void logsThatItsVpnIsDownOnlyIfThatOutlastsAStop() {
+        BrokerException down = new BrokerException(ErrorCode.VPN_DOWN, "VPN 'default' is stopping");
+        fail(down, 3);
+        assertThat(lines).isEmpty();
+
+        fail(down, 100);
+        assertThat(lines).singleElement().asString().endsWith("is stopping");
+    }
+
+    @Test
     void logsAProgrammingErrorOnceEvenDuringAnOutage() {
         databaseFault = "refused";
         fail(new IllegalStateException("broken"), 100);
