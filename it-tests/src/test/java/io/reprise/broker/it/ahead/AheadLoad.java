@@ -19,6 +19,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -103,7 +104,7 @@ public final class AheadLoad {
         send(kind -> kind.bound() * (kind.sessions == 1 ? 1 : nodes) + 5, 0);
         RepriseClient client = broker.get();
         for (BeanKind kind : BeanKind.FED) {
-            awaitCalls(kind, kind.sessions);
+            awaitCalls(kind, kind.sessions, () -> false);
             Set<Integer> held = ledger(kind).calls().stream().map(Call::number).collect(toSet());
             Awaitility.await("the owner to learn of the calls of " + kind)
                     .atMost(TIMEOUT)
@@ -117,12 +118,18 @@ public final class AheadLoad {
 
     /** Lets the calls return, and waits until each bean has got the messages that it gets only by running ahead of a stalled database. */
     public void runAhead() throws IOException {
+        runAheadUnless(() -> false);
+    }
+
+    /** As {@link #runAhead}, but returns as soon as the stall has ended in another way, such as a takeover. */
+    public void runAheadUnless(BooleanSupplier stallEnded) throws IOException {
         Files.delete(folder.resolve(RecordingBean.GATE));
         for (BeanKind kind : BeanKind.FED) {
             // The relay's spare sessions depend on the threads that other beans leave, and a cluster's owner soon loses
             // its VPN.
             boolean reachesBound = nodes == 1 && kind != BeanKind.RELAY;
-            awaitCalls(kind, reachesBound ? kind.bound() : Math.min(kind.bound(), kind.sessions * nodes + 4));
+            int calls = reachesBound ? kind.bound() : Math.min(kind.bound(), kind.sessions * nodes + 4);
+            awaitCalls(kind, calls, stallEnded);
         }
     }
 
@@ -187,14 +194,12 @@ public final class AheadLoad {
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
     }
 
-    private void awaitCalls(BeanKind kind, int calls) {
-        Awaitility.await()
+    private void awaitCalls(BeanKind kind, int calls, BooleanSupplier tooLate) {
+        Awaitility.await(calls + " calls of " + kind)
                 .atMost(TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(5))
-                .untilAsserted(() -> assertThat(ledger(kind).calls().size())
-                        .as("calls of %s", kind)
-                        .isGreaterThanOrEqualTo(calls));
+                .until(() -> ledger(kind).calls().size(), seen -> seen >= calls || tooLate.getAsBoolean());
     }
 
     /** The relay comes before the queue that it fills. */

@@ -35,7 +35,8 @@ class ClusterFailoverIT {
 
                 ahead.holdBacklog();
                 owner.cutOffFromDatabase();
-                ahead.runAhead();
+                // After a takeover the old owner's beans bind again, and a kill after that would be a second fault.
+                ahead.runAheadUnless(() -> !stack.owner().equals(owner));
                 owner.server().kill();
                 owner.reconnect();
 

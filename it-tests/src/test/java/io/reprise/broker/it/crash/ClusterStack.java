@@ -161,6 +161,7 @@ final class ClusterStack implements AutoCloseable {
     ClusterNode owner() {
         String name = Awaitility.await("the owner's row")
                 .atMost(CrashStack.TIMEOUT)
+                .pollDelay(Duration.ZERO)
                 .ignoreExceptions()
                 .until(this::readOwner, Objects::nonNull);
         return nodes().stream()
