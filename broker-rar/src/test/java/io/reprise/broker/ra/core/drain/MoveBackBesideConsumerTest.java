@@ -3,8 +3,9 @@ package io.reprise.broker.ra.core.drain;
 import static io.reprise.broker.engine.fixture.Consumers.receiveNow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
-import io.reprise.broker.engine.deliver.remote.EngineConnection;
+import io.reprise.broker.engine.cluster.delivery.RoutedConnection;
 import io.reprise.broker.engine.fixture.InMemoryBroker;
 import io.reprise.broker.engine.fixture.LogLines;
 import io.reprise.broker.engine.redelivery.ExportedMessages;
@@ -21,6 +22,8 @@ import io.reprise.broker.model.message.Message;
 import io.reprise.broker.model.publish.WorkUnit;
 import io.reprise.broker.model.spi.consumer.ConsumerFlow;
 import io.reprise.broker.model.spi.consumer.ConsumerSession;
+import io.reprise.broker.model.spi.consumer.Receive;
+import io.reprise.broker.model.spi.consumer.RemoteSession;
 import io.reprise.broker.model.spi.transfer.ArtemisDrain;
 import io.reprise.broker.model.spi.transfer.EndpointKey;
 import io.reprise.broker.model.topic.TopicName;
@@ -149,7 +152,10 @@ class MoveBackBesideConsumerTest {
 
             assertThat(vpn.isEnabled()).isTrue();
             assertThat(inArtemis()).isEmpty();
-            assertThat(receiveNow(session)).isNotNull();
+            if (session instanceof RemoteSession remote) {
+                remote.request(1, Receive.PUSH);
+            }
+            await("the message").until(() -> receiveNow(session), Objects::nonNull);
         }
     }
 
@@ -182,7 +188,7 @@ class MoveBackBesideConsumerTest {
     }
 
     private ConsumerSession openRemoteSession(ConsumerFlow flow) {
-        return new EngineConnection().openSession(flow);
+        return new RoutedConnection().openSession(flow);
     }
 
     @Test
