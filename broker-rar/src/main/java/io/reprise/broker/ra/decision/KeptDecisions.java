@@ -8,6 +8,7 @@ import io.reprise.broker.model.spi.management.ServerCommits;
 import io.reprise.broker.model.spi.management.ServerCommits.Unfinished;
 import io.reprise.broker.ra.environment.ServerTransactions;
 import io.reprise.broker.ra.environment.XaOverlap;
+import io.reprise.broker.ra.server.FinishedBranches;
 import io.reprise.broker.ra.server.ForeignBranch;
 import io.reprise.broker.ra.server.LoggedTransaction;
 import io.reprise.broker.ra.server.NamedResource;
@@ -28,7 +29,6 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.Xid;
 
@@ -55,7 +55,7 @@ public final class KeptDecisions implements DecisionHost, ServerCommits.Local {
     private final Set<DecisionKeeper> running = ConcurrentHashMap.newKeySet();
 
     /** The branches that the broker has committed in recovery's place, or that were never prepared, while their transactions run or have a record. */
-    private final Set<BranchId> finished = ConcurrentHashMap.newKeySet();
+    private final FinishedBranches finished;
 
     /** What each keeper waited for at the last recovery scan, for as long as its transaction has a record. */
     private final Map<BranchId, String> lastAwaited = new ConcurrentHashMap<>();
@@ -66,6 +66,7 @@ public final class KeptDecisions implements DecisionHost, ServerCommits.Local {
         this.log = log;
         this.engine = engine;
         this.records = new LeftRecords(log);
+        this.finished = new FinishedBranches(log);
     }
 
     @Override
@@ -90,7 +91,19 @@ public final class KeptDecisions implements DecisionHost, ServerCommits.Local {
     public void discardRecordOf(Xid xid) {
         BranchId branch = BranchId.of(xid);
         if (branch.transactionNode().isPresent()) {
+            noteFinished(branch);
+        }
+    }
+
+    private void noteFinished(BranchId branch) {
+        try {
             finished.add(branch);
+        } catch (Exception e) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "Cannot note that branch " + branch
+                            + " is finished. A heuristic record of it is left to an operator",
+                    e);
         }
     }
 
@@ -167,7 +180,7 @@ public final class KeptDecisions implements DecisionHost, ServerCommits.Local {
         }
         try {
             if (new NarayanaRecovery(log.narayana()).commitIfListed(branch.xid(), branch.jndiName())) {
-                finished.add(branch.xid());
+                noteFinished(branch.xid());
                 LOG.log(System.Logger.Level.INFO, "Committed transaction " + record.id() + " in " + branch.jndiName());
             }
             return Optional.empty();
@@ -249,7 +262,15 @@ public final class KeptDecisions implements DecisionHost, ServerCommits.Local {
      * @return the heuristic records that have no keeper, and are left to an operator
      */
     List<LoggedTransaction> settleHeuristics() throws Exception {
-        Stream.of(finished, lastAwaited.keySet()).forEach(known -> known.removeIf(this::hasEndedWithoutRecord));
+        lastAwaited.keySet().removeIf(this::hasEndedWithoutRecord);
+        Set<BranchId> noted = new HashSet<>();
+        for (Map.Entry<String, BranchId> note : finished.read().entrySet()) {
+            if (hasEndedWithoutRecord(note.getValue())) {
+                finished.delete(note.getKey());
+            } else {
+                noted.add(note.getValue());
+            }
+        }
         List<LoggedTransaction> left = new ArrayList<>();
         for (LoggedTransaction record : records.read()) {
             if (!record.heuristic()
@@ -257,7 +278,7 @@ public final class KeptDecisions implements DecisionHost, ServerCommits.Local {
                     || !CommitNote.allIn(record).isEmpty()) {
                 continue;
             }
-            if (record.participants().stream().allMatch(each -> finished.contains(each.xid()))) {
+            if (record.participants().stream().allMatch(each -> noted.contains(each.xid()))) {
                 log.delete(record.id());
             } else {
                 left.add(record);

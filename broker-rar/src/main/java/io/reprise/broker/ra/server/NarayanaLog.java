@@ -48,20 +48,28 @@ public record NarayanaLog(Callable<ClassLoader> narayana) {
 
     /** Returns the ids of the records whose transactions are left to recovery. It can miss one that is just being rewritten. */
     public List<String> leftToRecovery() throws Exception {
-        Object uids = load("state.InputObjectState").type().getConstructor().newInstance();
-        if (!store().call("allObjUids", RECORD_TYPE, uids).isTrue()) {
-            throw new IOException("Cannot list the transaction log");
-        }
-        ServerClass reader = uidReader();
         List<String> records = new ArrayList<>();
-        while (true) {
-            String record = reader.call("unpackFrom", uids).text();
-            if (record.equals(END_OF_LIST)) {
-                return records;
-            }
+        for (String record : idsOf(RECORD_TYPE)) {
             if (!isRunning(record) && lookUp(record)) {
                 records.add(record);
             }
+        }
+        return records;
+    }
+
+    List<String> idsOf(String type) throws Exception {
+        Object uids = load("state.InputObjectState").type().getConstructor().newInstance();
+        if (!store().call("allObjUids", type, uids).isTrue()) {
+            throw new IOException("Cannot list the transaction log");
+        }
+        ServerClass reader = uidReader();
+        List<String> ids = new ArrayList<>();
+        while (true) {
+            String id = reader.call("unpackFrom", uids).text();
+            if (id.equals(END_OF_LIST)) {
+                return ids;
+            }
+            ids.add(id);
         }
     }
 
@@ -96,11 +104,11 @@ public record NarayanaLog(Callable<ClassLoader> narayana) {
                 != null;
     }
 
-    private ServerObject store() throws Exception {
+    ServerObject store() throws Exception {
         return load("objectstore.StoreManager").call("getRecoveryStore");
     }
 
-    private Object uid(String record) throws Exception {
+    Object uid(String record) throws Exception {
         return load("common.Uid").type().getConstructor(String.class).newInstance(record);
     }
 
@@ -130,7 +138,8 @@ public record NarayanaLog(Callable<ClassLoader> narayana) {
         isRunning(END_OF_LIST);
         nodeIdentifier();
         uidReader().requireMethods("unpackFrom");
-        load("objectstore.RecoveryStore").requireMethods("allObjUids", "read_committed", "remove_committed");
+        load("objectstore.RecoveryStore")
+                .requireMethods("allObjUids", "read_committed", "write_committed", "remove_committed");
         new NarayanaRecovery(narayana).probe();
     }
 
@@ -146,7 +155,7 @@ public record NarayanaLog(Callable<ClassLoader> narayana) {
         preparesAsynchronously();
     }
 
-    private ServerClass load(String name) throws Exception {
+    ServerClass load(String name) throws Exception {
         return new ServerClass(narayana.call().loadClass(PACKAGE + name));
     }
 }

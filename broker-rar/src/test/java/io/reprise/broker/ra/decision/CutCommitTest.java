@@ -7,6 +7,7 @@ import io.reprise.broker.model.spi.management.ServerCommits;
 import io.reprise.broker.ra.fake.ForeignResource;
 import io.reprise.broker.ra.fake.ObservedBroker;
 import io.reprise.broker.ra.fake.TestTransactions;
+import io.reprise.broker.ra.server.FinishedBranches;
 import io.reprise.broker.ra.server.NarayanaLog;
 import io.reprise.broker.ra.server.RetriableXaResource;
 import io.reprise.broker.ra.xa.BranchRegistry;
@@ -14,12 +15,14 @@ import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.TransactionManager;
 import java.sql.SQLNonTransientConnectionException;
 import java.util.List;
+import java.util.Set;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A database's connection ends during a one-phase commit with Narayana [WILDFLY.md 49]. */
 @Tag("no-linked-rerun")
@@ -40,19 +43,28 @@ class CutCommitTest {
         }
     };
 
-    @Test
-    void theCommitThrowsAndLeavesNoRecordForAnOperator() throws Exception {
-        KeptDecisions decisions =
-                new KeptDecisions(TestTransactions.server(), log, ServerCommits.Registry.of(broker.spi()));
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theCommitThrowsAndLeavesNoRecordForAnOperator(boolean restarts) throws Exception {
+        KeptDecisions decisions = startDecisions();
         BranchRegistry registry = new BranchRegistry();
         registry.setDecisionsIfAbsent(decisions);
         List<String> before = log.leftToRecovery();
+        Set<String> notesBefore = new FinishedBranches(log).read().keySet();
         manager.begin();
         manager.getTransaction().enlistResource(new RetriableXaResource(driver, null, registry));
 
         assertThatThrownBy(manager::commit).isInstanceOf(HeuristicMixedException.class);
 
-        decisions.settleHeuristics();
+        KeptDecisions later = restarts ? startDecisions() : decisions;
+        later.settleHeuristics();
         assertThat(log.leftToRecovery()).isSubsetOf(before);
+
+        later.settleHeuristics();
+        assertThat(new FinishedBranches(log).read().keySet()).isSubsetOf(notesBefore);
+    }
+
+    private KeptDecisions startDecisions() {
+        return new KeptDecisions(TestTransactions.server(), log, ServerCommits.Registry.of(broker.spi()));
     }
 }
